@@ -8,17 +8,17 @@ import process from 'node:process'
 import { isLoopback } from '../common/host-port.ts'
 import { assetPath, isPackage } from './assets.ts'
 import { type Credentials, isDamagedPart } from './secrets/cluster-key.ts'
-import { ConfigError, ConfigReader, type Environment } from './config-reader.ts'
+import { ConfigError, type ConfigProblem, ConfigReader, type Environment } from './config-reader.ts'
 import { logLevels } from './observability/log.ts'
 import { whyForeign } from './private-folder.ts'
 import { publicConfig } from './public-config.ts'
 import {
   addValues,
-  describeProblem,
+  mistakesIn,
   originOf,
   readValues,
+  refuseMistakes,
   settingsFile,
-  settingsProblems,
 } from './settings/env-file.ts'
 import { goneProblems } from './settings/gone.ts'
 import { write } from './terminal/style.ts'
@@ -54,6 +54,9 @@ export function secretConfig(read: ConfigReader) {
   return { clusterSecret }
 }
 
+/** Whether a command can do without the variable of this problem. It then has its default. */
+export type Tolerance = (problem: ConfigProblem) => boolean
+
 /**
  * Reads the variables that `declare` asks for, and those of every process. Throws a ConfigError
  * with all problems. By default the variables come from processEnvironment().
@@ -61,10 +64,13 @@ export function secretConfig(read: ConfigReader) {
 export function loadConfig<Own extends object>(
   declare: (read: ConfigReader) => Own,
   environment: Environment = processEnvironment(),
+  tolerates: Tolerance = () => false,
 ): Own & ProcessConfig {
   const read = new ConfigReader(environment)
   const config = { ...declare(read), ...processConfig(read) }
-  const problems = [...goneProblems(environment), ...read.problems()]
+  const problems = [...goneProblems(environment), ...read.problems()].filter(
+    (one) => !tolerates(one),
+  )
   if (problems.length > 0) throw new ConfigError(problems)
   return { ...config, warnings: unencrypted(read, config.tls) }
 }
@@ -75,22 +81,21 @@ export function loadConfigOrExit<Own extends object>(
   environment?: Environment,
 ): Own & ProcessConfig {
   try {
-    const config = loadConfig(declare, environment)
-    if (environment !== undefined) return config
-    return { ...config, warnings: [...config.warnings, ...settingsWarnings()] }
+    if (environment === undefined) refuseMistakes()
+    return loadConfig(declare, environment)
   } catch (error) {
     if (!(error instanceof ConfigError || error instanceof RefusedFile)) throw error
-    const example = isPackage ? assetPath('.env.example') : '.env.example'
-    const lines = error instanceof ConfigError ? explained(error) : [error.message]
-    write('stderr', [...lines, `See ${example} for what each variable means.\n`].join('\n'))
+    write('stderr', `${error instanceof ConfigError ? explained(error) : error.message}\n`)
     process.exit(2)
   }
 }
 
-/** With the lines of `.env` that may be the cause. */
-function explained({ problems }: ConfigError): string[] {
+/** For people, with the lines of `.env` that may be the cause. */
+export function explained({ problems }: ConfigError): string {
   const located = new ConfigError(problems, (name) => originOf(name, processEnvironment()))
-  return [...settingsWarnings(), located.message]
+  const example = isPackage ? assetPath('.env.example') : '.env.example'
+  const advice = `See ${example} for what each variable means.`
+  return [...mistakesIn(), located.message, advice].join('\n')
 }
 
 type FileAtStart = {
@@ -124,12 +129,6 @@ export function processEnvironment(): Environment {
 export function shellEnvironment(): Environment {
   const { added } = fileAtStart()
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !added.includes(name)))
-}
-
-/** Lines that are probably mistakes. `./agora up` and `doctor` also mention others. */
-function settingsWarnings(): string[] {
-  const problems = settingsProblems(processEnvironment())
-  return problems.filter(({ kind }) => kind !== 'note').map(describeProblem)
 }
 
 /** Undefined without files. */

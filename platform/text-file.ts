@@ -96,6 +96,12 @@ export function readText(path: string, maxBytes = TEXT_MAX_BYTES): string {
   return decodeText(readBytes(path, maxBytes), path)
 }
 
+/** Like readText, but bytes of another encoding become U+FFFD, so that the rest can be used. */
+export function readTextLossily(path: string): string {
+  const bytes = readBytes(path, TEXT_MAX_BYTES)
+  return decoderFor(bytes, { fatal: false }).decode(bytes).replaceAll(lineEnd, '\n')
+}
+
 /** The caller checks the shape. Throws like readBytes. */
 export function readJson(path: string): unknown {
   const text = readText(path)
@@ -143,9 +149,9 @@ function decodeText(bytes: Buffer, source: string): string {
 }
 
 /** It also removes the byte order mark. */
-function decoderFor(start: Buffer): TextDecoder {
+function decoderFor(start: Buffer, options = { fatal: true }): TextDecoder {
   // Two bytes are enough for the mark of UTF-16, and too few for a guess from the text.
-  return new TextDecoder(unicodeFormOf(start.subarray(0, 2)) ?? 'UTF-8', { fatal: true })
+  return new TextDecoder(unicodeFormOf(start.subarray(0, 2)) ?? 'UTF-8', options)
 }
 
 /** Does not guess other encodings: that could store a password that nobody can type. */

@@ -108,12 +108,7 @@ it('reads settings as .env does, but keeps a # that is part of a word', () => {
 it.each([
   ['items_max=5', 'line 1: Agora does not read items_max; if you mean ITEMS_MAX'],
   ['ITEMS_MAX=5\nITEMS_MAX=6', 'line 1: ITEMS_MAX gets another value in line 2'],
-  ['PAYMENT_URL=https://pay.example/', 'line 1: PAYMENT_URL is ignored'],
-])('warns of %j', (text, warning) => {
-  expect(parseHosts(text).warnings).toEqual([expect.stringContaining(warning)])
-})
-
-it.each([
+  ['PAYMENT_URL=https://pay.example/', 'line 1: PAYMENT_URL cannot be set here'],
   ['CURENCY=EUR', 'line 1: Agora does not read CURENCY; if you mean CURRENCY'],
   ['PORTAL_KEYS="hunter2', 'line 1: the value of PORTAL_KEYS has no closing quote'],
   ['PORTAL_KEYS=“hunter2”', 'line 1: the value of PORTAL_KEYS includes its typographic quotes'],
@@ -121,6 +116,11 @@ it.each([
 ])('refuses the setting %j', (text, message) => {
   expect(() => parseHosts(text)).toThrow(`hosts, ${message}`)
   expect(() => parseHosts(text)).not.toThrow('hunter2')
+})
+
+it('reads an installed file whose settings a new one could not have', () => {
+  const installed = parseHosts('ITEMS_MAX=5\nITEMS_MAX=6', 'hosts', { isInstalled: true })
+  expect(installed.settings).toEqual({ ITEMS_MAX: '6' })
 })
 
 /** What the scripts and parseHosts() make of one file. */

@@ -10,7 +10,7 @@ import {
 } from '../../platform/settings/assignments.ts'
 import { nearest, variableLike } from '../../platform/settings/names.ts'
 import {
-  isPermanent,
+  mistake,
   placeOf,
   problemsIn,
   type SettingsProblem,
@@ -37,7 +37,7 @@ export type HostsFile = {
   readonly settings: Readonly<Record<string, string>>
   /** By variable: the file and line that set it. */
   readonly origins: ReadonlyMap<string, string>
-  /** About lines that may be mistakes. */
+  /** About lines for other programs. */
   readonly warnings: readonly string[]
 }
 
@@ -53,12 +53,15 @@ const groups: ReadonlyMap<string, Host['group']> = new Map([
   ['client', 'client'],
 ])
 
-/** Throws UsageError, which names each wrong line. machines.sh must find the same machines. */
-export function parseHosts(text: string, file = 'hosts'): HostsFile {
+/**
+ * Throws UsageError, which names each wrong line. machines.sh must find the same machines. The
+ * settings of a file that `isInstalled` are taken as they are, because its processes run with them.
+ */
+export function parseHosts(text: string, file = 'hosts', { isInstalled = false } = {}): HostsFile {
   const { assignments, others } = parseSettings(text, 'hosts')
   const hosts: Host[] = []
   const lineOfProcess = new Map<string, number>()
-  const problems = problemsIn({ assignments, others: [] })
+  const problems = isInstalled ? [] : problemsIn({ assignments, others: [] })
   for (const other of others) {
     const host = parseHost(other)
     if ('found' in host) {
@@ -69,12 +72,12 @@ export function parseHosts(text: string, file = 'hosts'): HostsFile {
     const first = lineOfProcess.get(process)
     if (first === undefined) lineOfProcess.set(process, other.line)
     else if (host.group !== 'client') {
-      problems.push(wrong(other.line, `line ${first} has the same process`, 'remove one of them'))
+      problems.push(mistake(other.line, `line ${first} has the same process`, 'remove one of them'))
     }
     hosts.push(host)
   }
-  problems.push(...assignments.flatMap((one) => unusable(one, hosts)))
-  const isError = (one: SettingsProblem): boolean => one.kind === 'syntax' || isPermanent(one)
+  if (!isInstalled) problems.push(...assignments.flatMap((one) => unusable(one, hosts)))
+  const isError = (one: SettingsProblem): boolean => one.kind === 'mistake'
   const sorted = [...problems.filter(isError), ...problems.filter((one) => !isError(one))]
     .slice(0, LINES_NAMED_MAX)
     .sort((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity))
@@ -91,25 +94,21 @@ export function withProcesses(text: string, processes: string): string {
   return [...lines, processes].join('\n')
 }
 
-function wrong(line: number, found: string, advice: string): SettingsProblem {
-  return { line, kind: 'syntax', found, advice }
-}
-
 /** A wrong line may be a setting with a secret, so a problem does not repeat its words. */
 function parseHost({ line, text }: OtherLine): Host | SettingsProblem {
   const [address = '', name = '', login, ...more] = text.split(/\s+/)
   const process = parseProcess(name)
   if (process === undefined) {
     const meant = variableLike(/\w+/.exec(text)?.[0] ?? '')
-    if (meant !== undefined) return wrong(line, 'this is no assignment', `write ${meant}=value`)
-    return wrong(line, 'the second word is no process', processAdvice(name))
+    if (meant !== undefined) return mistake(line, 'this is no assignment', `write ${meant}=value`)
+    return mistake(line, 'the second word is no process', processAdvice(name))
   }
   if (parseHostPort(`${address}:1`) === undefined) {
     const advice = 'write a name, an IPv4 address, or an IPv6 address in brackets, without a port'
-    return wrong(line, 'the first word is not the address of a machine', advice)
+    return mistake(line, 'the first word is not the address of a machine', advice)
   }
   if (more.length > 0 || (login !== undefined && isOtherProcess(login, name))) {
-    return wrong(line, 'only a login may follow the process', 'give each process its own line')
+    return mistake(line, 'only a login may follow the process', 'give each process its own line')
   }
   return { address, ...process }
 }
@@ -153,7 +152,7 @@ function processAdvice(name: string): string {
 /** Settings that would never reach a process. */
 function unusable({ line, name }: Assignment, hosts: readonly Host[]): SettingsProblem[] {
   if (!/^[A-Za-z_]\w*$/.test(name)) {
-    return [wrong(line, 'this is not the name of a variable', 'use only A to Z, digits and _')]
+    return [mistake(line, 'this is not the name of a variable', 'use only A to Z, digits and _')]
   }
   const made = [
     'CUSTOMER_DBS',
@@ -167,6 +166,6 @@ function unusable({ line, name }: Assignment, hosts: readonly Host[]): SettingsP
     ),
     ...hosts.flatMap(({ kind }) => (kind === undefined ? [] : portalVariables[kind])),
   ]
-  const found = `${name} is ignored, because bootstrap.sh sets it`
-  return made.includes(name) ? [{ line, kind: 'doubt', found, advice: 'remove the line' }] : []
+  const found = `${name} cannot be set here, because bootstrap.sh sets it`
+  return made.includes(name) ? [mistake(line, found, 'remove the line')] : []
 }

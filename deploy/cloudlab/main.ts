@@ -116,7 +116,7 @@ async function check(text: string, path: string, presentPath: string): Promise<s
 /** Undefined: there is none, or this version refuses it. */
 function presentFile(path: string): HostsFile | undefined {
   try {
-    return existsSync(path) ? parseHosts(readHosts(path), path) : undefined
+    return existsSync(path) ? parseHosts(readHosts(path), path, { isInstalled: true }) : undefined
   } catch (error) {
     if (error instanceof UsageError) return undefined
     throw error

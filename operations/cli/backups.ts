@@ -1,11 +1,14 @@
 /** The commands `./agora backup` and `./agora restore`. */
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { AppError, errorTable } from '../../common/errors.ts'
+import type { Tolerance } from '../../platform/config.ts'
+import { refuseMistakes } from '../../platform/settings/env-file.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { gapRule, gapSchema } from '../../replication/state-machine/gap.ts'
 import { say } from '../../roles/cli/output.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { type Cluster, operatorCluster } from '../cluster/cluster.ts'
+import { keepDaysMax } from '../cluster/config/backups.ts'
 import { addClusterCommand, parseCount } from '../cluster/flags.ts'
 import { keepSecret } from '../cluster/secrets/keep.ts'
 
@@ -43,7 +46,7 @@ export function addBackupCommands(program: Command): void {
       const { backup } = await import('../backup/backup.ts')
       const { withPresentMembers } = await import('../cluster/groups/present.ts')
       const { salvage } = await import('../restore/salvage/salvage.ts')
-      const cluster = clusterWithReplicas(dataDir)
+      const cluster = await clusterToBackUp(dataDir)
       process.exitCode = await exitCodeOf(async () => {
         if (file === undefined)
           return (await import('../backup/automatic/commands.ts')).backUpNow(cluster)
@@ -79,6 +82,7 @@ function addRestoreCommand(program: Command): void {
     .addOption(gapOption())
     .addHelpText('after', restoreHelp)
     .action(async (file: string | undefined, flags) => {
+      if (!flags.list) refuseMistakes()
       if (flags.key !== undefined) {
         const { restoreWithKey } = await import('../restore/command.ts')
         let exitCode: number | undefined
@@ -137,9 +141,18 @@ function gapOption(): Option {
   )
 }
 
+/** A mistake in `.env` may hide BACKUP_KEEP_DAYS, so no backup is then too old. */
+async function clusterToBackUp(dataDir: string | undefined): Promise<Cluster> {
+  const { toleratesFile, warnOfMistakes } = await import('../cluster/preflight/settings-check.ts')
+  const cluster = clusterWithReplicas(dataDir, toleratesFile)
+  if (!warnOfMistakes(cluster)) return cluster
+  const backups = cluster.config.backups && { ...cluster.config.backups, keepDays: keepDaysMax }
+  return { ...cluster, config: { ...cluster.config, backups } }
+}
+
 /** Throws UsageError if a group has an engine that makes its own backups. */
-function clusterWithReplicas(dataDir: string | undefined): Cluster {
-  const cluster = operatorCluster(dataDir)
+function clusterWithReplicas(dataDir: string | undefined, tolerates?: Tolerance): Cluster {
+  const cluster = operatorCluster(dataDir, tolerates)
   const { customers, products } = cluster.config.engines
   if (customers === 'replicas' && products === 'replicas') return cluster
   throw new UsageError(

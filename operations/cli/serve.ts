@@ -9,6 +9,7 @@ import { isThisMachine } from '../cluster/preflight/ports.ts'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
+import { refuseMistakes } from '../../platform/settings/env-file.ts'
 import { say } from '../../roles/cli/output.ts'
 
 type Flags = {
@@ -20,6 +21,7 @@ type Flags = {
 
 export async function office(flags: Flags, duties: readonly Duty[]): Promise<void> {
   const { dataDir, index, listen, clusterPage } = flags
+  refuseMistakes()
   const cluster = operatorCluster(dataDir)
   const { officeServers, logLevel } = cluster.config
   const address = listen ?? (await addressAmong(officeServers, index))

@@ -7,16 +7,16 @@ import { existsSync } from 'node:fs'
 import { isLoopback, type Member } from '../../common/host-port.ts'
 import { groupNumbers, productGroupName, SLOTS } from '../../common/product-groups.ts'
 import {
+  explained,
   loadConfig,
-  loadConfigOrExit,
   processEnvironment,
   shellEnvironment,
+  type Tolerance,
 } from '../../platform/config.ts'
 import { PartialSecretError, parsePart } from '../../platform/secrets/cluster-key.ts'
 import { secretFor } from '../../platform/secrets/cluster-secret.ts'
 import { ConfigError, type Environment } from '../../platform/config-reader.ts'
 import { isOpen } from '../../platform/http/listen-address.ts'
-import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { readJson, RefusedFile } from '../../platform/text-file.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { withoutBackups } from './config/backups.ts'
@@ -72,6 +72,7 @@ type Source = {
   readonly settings: Readonly<Record<string, string>>
   /** The addresses that the environment may set. */
   readonly fromEnvironment: readonly string[]
+  readonly tolerates?: Tolerance | undefined
 }
 
 /** The environment from which the cluster was loaded, completed by `.env`. */
@@ -139,8 +140,8 @@ export function newCluster(dataDir: string | undefined, shape: Partial<ClusterSh
   const directory = openDirectory(dataDir)
   refuseUnfinishedRestore(directory)
   refuseSharedDatabase(givenIn(directory))
-  const made = orExit(() => madeWith(directory))
-  const addresses = orExit(() => changedAddresses(directory, completeShape(directory, shape)))
+  const made = orRefuse(() => madeWith(directory))
+  const addresses = orRefuse(() => changedAddresses(directory, completeShape(directory, shape)))
   const settings = { ...addresses, CURRENCY: made?.currency ?? '', ...trialSettings(directory) }
   const { portals, productGroups, ...others } = shape
   const isPortals = (name: string): boolean => name.endsWith('_PORTALS')
@@ -184,7 +185,7 @@ export function completeShape(
 /** Undefined: the directory has no data. */
 export function lastShape(directory: ClusterDirectory): Partial<ClusterShape> | undefined {
   const isSharing = engineVariables.every((name) => givenIn(directory)[name] === 'postgres')
-  return orExit(() => (isSharing ? shapeOfSharing(directory) : madeWith(directory)?.shape))
+  return orRefuse(() => (isSharing ? shapeOfSharing(directory) : madeWith(directory)?.shape))
 }
 
 /** For `start-server-group`: it begins or joins the cluster of this configuration. */
@@ -219,18 +220,18 @@ export function stopAndStart(cluster: Cluster): string {
 }
 
 /** For commands that need a cluster. They create nothing. Throws UsageError if there is none. */
-export function existingCluster(dataDir: string | undefined): Cluster {
+export function existingCluster(dataDir: string | undefined, tolerates?: Tolerance): Cluster {
   return knownCluster(
     openDirectory(dataDir),
     // If the processes have it from their environment, the configuration says that it is missing.
     () => ownDirectory(dataDir).readSecret() ?? '',
-    { inherited: runningVariables },
+    { inherited: runningVariables, tolerates },
   )
 }
 
 /** For commands that change a group. A part of the secret does not allow it. */
-export function operatorCluster(dataDir: string | undefined): Cluster {
-  const cluster = existingCluster(dataDir)
+export function operatorCluster(dataDir: string | undefined, tolerates?: Tolerance): Cluster {
+  const cluster = existingCluster(dataDir, tolerates)
   refuseUnfinishedRestore(cluster.directory)
   const part = parsePart(cluster.config.clusterSecret)
   if (part !== undefined) throw new PartialSecretError(part)
@@ -238,14 +239,14 @@ export function operatorCluster(dataDir: string | undefined): Cluster {
 }
 
 /** For `doctor`, which also works before the first start. */
-export function plannedCluster(dataDir: string | undefined): Cluster {
+export function plannedCluster(dataDir: string | undefined, tolerates?: Tolerance): Cluster {
   const directory = openDirectory(dataDir)
   const secret = (): string => directory.readSecret() ?? 'there is no secret yet'
   const inherited = runningSupervisor(directory) === undefined ? sharedVariables : runningVariables
-  return knownCluster(directory, secret, { inherited })
+  return knownCluster(directory, secret, { inherited, tolerates })
 }
 
-type Inheritance = {
+type Inheritance = Pick<Source, 'tolerates'> & {
   /** Taken from the record of the last start, beside the addresses. */
   readonly inherited?: readonly string[]
   /** Not taken from there. */
@@ -256,7 +257,7 @@ type Inheritance = {
 function knownCluster(
   directory: ClusterDirectory,
   secret: () => string,
-  { inherited = sharedVariables, forgotten = [] }: Inheritance = {},
+  { inherited = sharedVariables, forgotten = [], tolerates }: Inheritance = {},
 ): Cluster {
   const settings: Record<string, string> = localAddresses(defaultShape)
   const recorded = directory.recordedEnvironment()
@@ -269,7 +270,7 @@ function knownCluster(
   for (const name of optionalVariables) {
     if (forgotten.includes(name) || shell[name] === '') settings[name] = ''
   }
-  return loadCluster(directory, settings, { fromEnvironment: addressVariables, secret })
+  return loadCluster(directory, settings, { fromEnvironment: addressVariables, secret, tolerates })
 }
 
 function trialSettings({ trialSettings: path }: ClusterDirectory): Record<string, string> {
@@ -280,7 +281,7 @@ function trialSettings({ trialSettings: path }: ClusterDirectory): Record<string
   throw new RefusedFile(`${path} does not have the settings that up --consortium writes.`)
 }
 
-type LoadOptions = Pick<Source, 'fromEnvironment'> & {
+type LoadOptions = Pick<Source, 'fromEnvironment' | 'tolerates'> & {
   /** Called if the environment has none. */
   readonly secret: () => string
 }
@@ -288,10 +289,10 @@ type LoadOptions = Pick<Source, 'fromEnvironment'> & {
 function loadCluster(
   directory: ClusterDirectory,
   settings: Readonly<Record<string, string>>,
-  { fromEnvironment, secret }: LoadOptions,
+  { secret, ...options }: LoadOptions,
 ): Cluster {
-  const source = { given: { ...givenIn(directory) }, settings, fromEnvironment }
-  return orExit(() => clusterFrom(directory, source, secret, loadConfigOrExit))
+  const source = { given: { ...givenIn(directory) }, settings, ...options }
+  return orRefuse(() => clusterFrom(directory, source, secret))
 }
 
 /**
@@ -307,7 +308,7 @@ export function withSettings(cluster: Cluster, given: Environment): Cluster {
   }
   const fromEnvironment = source?.fromEnvironment ?? []
   const next = { given: environmentIn(directory, given), settings, fromEnvironment }
-  return clusterFrom(directory, next, () => directory.readSecret() ?? '', loadConfig)
+  return clusterFrom(directory, next, () => directory.readSecret() ?? '')
 }
 
 /** For a restore. Addresses in `given` come before those of `shape`. Throws ConfigError. */
@@ -317,14 +318,13 @@ export function clusterWith(
   given: Environment,
 ): Cluster {
   const source = { given, settings: localAddresses(shape), fromEnvironment: addressVariables }
-  return clusterFrom(directory, source, () => directory.secret(), loadConfig)
+  return clusterFrom(directory, source, () => directory.secret())
 }
 
 function clusterFrom(
   directory: ClusterDirectory,
   source: Source,
   secret: LoadOptions['secret'],
-  load: typeof loadConfig,
 ): Cluster {
   const { given, settings, fromEnvironment } = source
   const environment: Record<string, string> = { ...settings, DATA_DIR: directory.path }
@@ -337,20 +337,19 @@ function clusterFrom(
     environment[name] = given[name] || (environment[name] ?? '')
   }
   environment.CLUSTER_SECRET = given.CLUSTER_SECRET || secret()
-  const config = load(clusterConfig, { ...given, ...environment })
+  const config = loadConfig(clusterConfig, { ...given, ...environment }, source.tolerates)
   // Other terminals find it in cluster.json, even if it is the default.
   environment.CURRENCY = config.currency
   return withMemberChanges({ directory, config, environment, source })
 }
 
-/** If the configuration or members.json is not valid, the user is told, and the process ends. */
-function orExit<T>(read: () => T): T {
+/** Throws UsageError if the configuration or members.json is not valid. */
+function orRefuse<T>(read: () => T): T {
   try {
     return read()
   } catch (error) {
-    if (!(error instanceof ConfigError || error instanceof MemberChangesError)) throw error
-    process.stderr.write(`${error.message}\n`)
-    process.exit(exitCodes.usage)
+    if (error instanceof ConfigError) throw new UsageError(explained(error))
+    throw error instanceof MemberChangesError ? new UsageError(error.message) : error
   }
 }
 
@@ -389,7 +388,11 @@ export function withMembers(
   members: readonly Member[],
 ): Cluster {
   const environment = { ...cluster.environment, [membersVariable(group)]: formatMembers(members) }
-  const config = loadConfig(clusterConfig, { ...givenTo(cluster), ...environment })
   const { directory, source } = cluster
+  const config = loadConfig(
+    clusterConfig,
+    { ...givenTo(cluster), ...environment },
+    source?.tolerates,
+  )
   return { directory, config, environment, ...(source && { source }) }
 }

@@ -35,10 +35,7 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
     ...(await checkMachine({ processes: local.length, databases })),
     ...(await checkDataDirectory(directory, databases)),
     ...(await checkOutsideDatabases(directory)),
-    ...checkSettings(
-      directory,
-      local.some(({ group }) => isDatabaseGroup(group)),
-    ),
+    ...checkSettings(cluster),
     ...checkSecrets(cluster),
     await checkCurrency(cluster),
     ...(await checkSharedDatabase(config)),

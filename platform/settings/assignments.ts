@@ -31,6 +31,11 @@ export type Dialect = 'env' | 'hosts'
 const start = /^(?:export\s+)?([\p{L}\d_.-]+)\s*=/u
 const blank = /^\s*(#|$)/
 
+/** Whether a decoder has met bytes of another encoding there. */
+export function isUndecodable(text: string): boolean {
+  return text.includes('\ufffd') || text.includes('\0')
+}
+
 /** Lines end in \n, as from readText(). */
 export function parseSettings(text: string, dialect: Dialect): SettingsText {
   const lines = text.split('\n')
@@ -47,7 +52,9 @@ export function parseSettings(text: string, dialect: Dialect): SettingsText {
     }
     const rest = trimmed.slice(head.length)
     const more = dialect === 'env' ? continuation(rest, lines, index + 1) : []
-    assignments.push({ line, name, ...parseValue([rest, ...more].join('\n'), dialect) })
+    const parsed = parseValue([rest, ...more].join('\n'), dialect)
+    if (isUndecodable(parsed.value)) others.push({ line, text: `${head}${parsed.value}` })
+    else assignments.push({ line, name, ...parsed })
     index += more.length
   }
   return { assignments, others }

@@ -5,11 +5,11 @@ import { dirname, resolve } from 'node:path'
 import { assetPath, isPackage } from '../assets.ts'
 import type { Environment } from '../config-reader.ts'
 import { whyForeign } from '../private-folder.ts'
-import { readText } from '../text-file.ts'
+import { RefusedFile, readTextLossily } from '../text-file.ts'
 import { type Assignment, parseSettings, type SettingsText, valuesOf } from './assignments.ts'
 import { renameGone } from './gone.ts'
 import { nearest, permanentVariables, variableNames } from './names.ts'
-import { misspelt, placeOf, problemsIn, type SettingsProblem } from './problems.ts'
+import { misspelt, mistake, placeOf, problemsIn, type SettingsProblem } from './problems.ts'
 
 const pathVariables =
   /^((DATA|BACKUP)_DIR|TLS_(CA|CERT|KEY)|SCREENING_RULES|OTEL_EXPORTER_OTLP_\w*(CERTIFICATE|CLIENT_KEY))$/
@@ -54,10 +54,10 @@ function whyNotUsed(path: string): string | undefined {
   return isPackage && existsSync(path) ? whyForeign(path, { isDefault: true }) : undefined
 }
 
-/** Empty if there is no such file. Throws like readText(). */
+/** Empty if there is no such file. Throws like readBytes(). */
 export function readSettings(file: string | undefined): SettingsText {
   try {
-    return parseSettings(file === undefined ? '' : readText(file), 'env')
+    return parseSettings(file === undefined ? '' : readTextLossily(file), 'env')
   } catch (error) {
     // Python keeps a virtual environment in a folder of this name.
     const isMissing = error instanceof Error && 'code' in error
@@ -67,7 +67,7 @@ export function readSettings(file: string | undefined): SettingsText {
   }
 }
 
-/** What the file sets, with absolute paths. Empty if it is not used. Throws like readText(). */
+/** What the file sets, with absolute paths. Empty if it is not used. Throws like readBytes(). */
 export function readValues(file: string | undefined): Readonly<Record<string, string>> {
   if (file === undefined || whyNotUsed(file) !== undefined) return {}
   const values = Object.entries(valuesOf(readSettings(file)))
@@ -120,20 +120,41 @@ export function expandHome(path: string): string {
 /** `place`: the file and line, or the environment. */
 export type PlacedProblem = SettingsProblem & { readonly place: string }
 
+/** Those of the file alone. It is a mistake, too, if the file is not used. */
+function problemsOfFile(file: string): PlacedProblem[] {
+  const foreign = whyNotUsed(file)
+  const problems =
+    foreign === undefined
+      ? problemsIn(readSettings(file))
+      : [mistake(undefined, `it is not used: ${foreign}`, 'make it yours, or use another folder')]
+  return problems.map((one) => ({ ...one, place: placeOf(file, one.line) }))
+}
+
+/** The `.env` that a start in this process must apply. Under a supervisor there is none. */
+const fileToApply = process.env[completeMark] ? undefined : settingsPath
+
+/** A sentence for each line that would not be applied as it was meant. */
+export function mistakesIn(file = fileToApply): string[] {
+  const problems = file === undefined ? [] : problemsOfFile(file)
+  return problems.filter(({ kind }) => kind === 'mistake').map(describeProblem)
+}
+
+/** Call it before a start changes anything. Throws RefusedFile. */
+export function refuseMistakes(): void {
+  const mistakes = mistakesIn()
+  if (mistakes.length > 0) throw new RefusedFile([...mistakes, 'Nothing was started.'].join('\n'))
+}
+
 /** `environment` is what addSettings() has made with this file. */
 export function settingsProblems(environment: Environment, file = settingsFile): PlacedProblem[] {
-  const settings = readSettings(file)
-  const last = new Map(settings.assignments.map((one) => [one.name, one]))
+  const last = new Map(readSettings(file).assignments.map((one) => [one.name, one]))
   const isOverridden = (one: Assignment): boolean => environment[one.name] !== effectOf(one, file)
-  const isSetElsewhere = (name: string): boolean => {
-    const own = last.get(name)
-    return own === undefined ? environment[name] !== undefined : isOverridden(own)
-  }
   const overridden = [...last.values()]
     .filter((one) => isOverridden(one) && variableNames().has(one.name))
-    .map(({ line, name }): SettingsProblem => {
+    .map(({ line, name }): PlacedProblem => {
       const found = `${name} is also set in the environment, and that counts`
-      return { line, kind: 'note', found, advice: 'to use this line, unset it there' }
+      const advice = 'to use this line, unset it there'
+      return { line, kind: 'note', found, advice, place: placeOf(file ?? '', line) }
     })
   // A shell has many variables for other programs, so only the worst typos are looked for.
   const inEnvironment = Object.keys(environment).flatMap((name) => {
@@ -141,11 +162,7 @@ export function settingsProblems(environment: Environment, file = settingsFile):
     if (meant === undefined || environment[meant] !== undefined) return []
     return { ...misspelt(name, meant), place: 'The environment' }
   })
-  const inFile = [...problemsIn(settings, isSetElsewhere), ...overridden]
-  return [
-    ...inFile.map((one) => ({ ...one, place: placeOf(file ?? '', one.line) })),
-    ...inEnvironment,
-  ]
+  return [...(file === undefined ? [] : problemsOfFile(file)), ...overridden, ...inEnvironment]
 }
 
 /** The file and line from which a variable has its value. Undefined: it is from elsewhere. */

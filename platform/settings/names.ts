@@ -29,7 +29,7 @@ export function isCommonVariable(name: string): boolean {
   )
 }
 
-/** The variable for a name in other letters, with a typo, or with its words in another order. */
+/** The variable for a name in other letters, with a typo, or with words that are mixed up. */
 export function variableLike(name: string): string | undefined {
   const usual = name
     .toUpperCase()
@@ -37,9 +37,24 @@ export function variableLike(name: string): string | undefined {
     .replace(/^AGORA_/, '')
   // Those are about batches of logs, and differ from those for spans by a letter or two.
   if (usual.startsWith('OTEL_BLRP_')) return undefined
-  const sorted = (words: string): string => words.split('_').sort().join()
   const known = [...variableNames()]
-  return nearest(usual, known) ?? known.find((variable) => sorted(variable) === sorted(usual))
+  return nearest(usual, known) ?? known.find((variable) => hasWordsOf(usual, variable))
+}
+
+/** So long a word, such as COMMISSION, does not begin the names of other programs by chance. */
+const RARE_WORD_LETTERS = 10
+
+/** In another order, or longer or shorter: MAX_ITEMS, DATA_DIRECTORY, COMMISSION_RATE. */
+function hasWordsOf(name: string, variable: string): boolean {
+  const [given, own] = [name.split('_'), variable.split('_')]
+  if (given[0] === own[0] && String(own[0]).length >= RARE_WORD_LETTERS) return true
+  if (given.length < 2 || given.length !== own.length) return false
+  const isAlike = (word: string, other = ''): boolean =>
+    word.startsWith(other) || (word.length >= 3 && other.startsWith(word))
+  return (
+    given.toSorted().join() === own.toSorted().join() ||
+    given.every((word, place) => isAlike(word, own[place]))
+  )
 }
 
 /** One typo away, or two for a long word. */

@@ -2,53 +2,47 @@
  * Finds the lines of a `.env` or a hosts file that may not be read as they were meant. Any line may
  * have a secret, so a problem repeats nothing but the name of a variable.
  */
-import type { Assignment, OtherLine, SettingsText } from './assignments.ts'
-import { isCommonVariable, permanentVariables, variableLike, variableNames } from './names.ts'
+import { type Assignment, isUndecodable, type OtherLine, type SettingsText } from './assignments.ts'
+import { isCommonVariable, variableLike, variableNames } from './names.ts'
 
 export type SettingsProblem = {
   /** Undefined: it is about the environment, or about several lines. */
   readonly line: number | undefined
-  /** `syntax`: the line is written wrongly. `doubt`: probably a mistake. `note`: probably none. */
-  readonly kind: 'syntax' | 'doubt' | 'note'
+  /** A `mistake` stops a start. A `note` is only told. */
+  readonly kind: 'mistake' | 'note'
   /** What is wrong, without a full stop. */
   readonly found: string
   readonly advice: string
-  /** The variable that does not get the value that was meant for it. */
-  readonly misses?: string | undefined
 }
 
 /** A file of another kind would have one in each line. */
 const PROBLEMS_MAX = 50
 const NAMES_SHOWN_MAX = 10
 
-/** In the order of the lines. `isSetElsewhere`: whether the file has no say about a variable. */
-export function problemsIn(
-  { assignments, others }: SettingsText,
-  isSetElsewhere: (variable: string) => boolean = () => false,
-): SettingsProblem[] {
+/** In the order of the lines. */
+export function problemsIn({ assignments, others }: SettingsText): SettingsProblem[] {
   const last = new Map(assignments.map((one) => [one.name, one]))
-  const isSet = (variable: string): boolean => last.has(variable) || isSetElsewhere(variable)
-  const problems = others.slice(0, PROBLEMS_MAX).map((other) => noAssignment(other, isSet))
+  const problems = others.slice(0, PROBLEMS_MAX).map(noAssignment)
   const unread: Assignment[] = []
   for (const assignment of assignments) {
     if (problems.length >= 2 * PROBLEMS_MAX) break
-    const { name } = assignment
-    problems.push(...swallowed(assignment, isSet))
+    const { line, name, value } = assignment
+    problems.push(...swallowed(assignment))
     if (variableNames().has(name)) {
-      problems.push(...valueProblems(assignment), ...repeated(assignment, last, isSetElsewhere))
+      problems.push(...valueProblems(assignment), ...repeated(assignment, last))
       continue
     }
     const meant = variableLike(name)
-    // Beside the right name, it is probably for another program.
-    if (meant !== undefined && !isSet(meant)) problems.push(misspelt(name, meant, assignment.line))
-    else if (!isCommonVariable(name)) unread.push(assignment)
+    // Nothing is lost if the right name has the same value.
+    if (meant !== undefined && last.get(meant)?.value !== value) {
+      problems.push(misspelt(name, meant, line))
+    } else if (!isCommonVariable(name)) unread.push(assignment)
   }
   return [...problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0)), ...unreadNote(unread)]
 }
 
-/** Whether a new marketplace would get a setting that nobody can correct. */
-export function isPermanent({ misses }: SettingsProblem): boolean {
-  return misses !== undefined && permanentVariables.includes(misses)
+export function mistake(line: number | undefined, found: string, advice: string): SettingsProblem {
+  return { line, kind: 'mistake', found, advice }
 }
 
 /** `/opt/agora/.env, line 3: …` */
@@ -57,62 +51,53 @@ export function placeOf(file: string, line: number | undefined): string {
 }
 
 export function misspelt(name: string, meant: string, line?: number): SettingsProblem {
-  const found = `Agora does not read ${name}`
-  return { line, kind: 'doubt', found, advice: `if you mean ${meant}, write that`, misses: meant }
+  const advice = `if you mean ${meant}, write that, and otherwise remove it`
+  return mistake(line, `Agora does not read ${name}`, advice)
 }
 
-function noAssignment(
-  { line, text }: OtherLine,
-  isSet: (name: string) => boolean,
-): SettingsProblem {
+function noAssignment({ line, text }: OtherLine): SettingsProblem {
+  if (isUndecodable(text)) {
+    return mistake(line, 'this line is not text in UTF-8 or UTF-16', 'save the file as UTF-8')
+  }
   // As in `SESSIONS_MAX: 3`, `set CURRENCY=EUR` and `$env:CURRENCY="EUR"`. Not in a comment of
   // another language.
   const words = /^(\/\/|;|rem\b)/i.test(text) ? [] : (text.match(/\w+/g) ?? []).slice(0, 2)
   const meant = words.map(variableLike).find((variable) => variable !== undefined)
-  return {
-    line,
-    kind: 'syntax',
-    found: 'this line is no assignment, and is ignored',
-    advice: `write ${meant ?? 'NAME'}=value, or begin a comment with #`,
-    misses: meant !== undefined && !isSet(meant) ? meant : undefined,
-  }
+  const advice = `write ${meant ?? 'NAME'}=value, or begin a comment with #`
+  return mistake(line, 'this line is no assignment', advice)
 }
 
 /** After a quote that closes too late, or a line that was appended to one without an end. */
-function swallowed(
-  { line, name, value }: Assignment,
-  isSet: (name: string) => boolean,
-): SettingsProblem[] {
+function swallowed({ line, name, value }: Assignment): SettingsProblem[] {
   const isOurs = variableNames().has(name)
   return [...variableNames()]
     .filter((variable) => value.includes(`${isOurs ? '' : '\n'}${variable}=`))
-    .map((variable) => ({
-      line,
-      kind: 'syntax',
-      found: `${variable} is not set here, because it is part of another value`,
-      advice: 'give it a line of its own, and close each quote before it',
-      misses: isSet(variable) ? undefined : variable,
-    }))
+    .map((variable) =>
+      mistake(
+        line,
+        `${variable} is not set here, because it is part of another value`,
+        'give it a line of its own, and close each quote before it',
+      ),
+    )
 }
 
 function valueProblems({ line, name, value, quote, flaw }: Assignment): SettingsProblem[] {
-  const one = (kind: SettingsProblem['kind'], what: string, advice: string): SettingsProblem[] => [
-    { line, kind, found: `the value of ${name} ${what}`, advice },
+  const one = (what: string, advice: string) => [
+    mistake(line, `the value of ${name} ${what}`, advice),
   ]
-  if (flaw === 'cut') {
-    return one('syntax', 'ends at #', 'put it in quotes, or a space before the comment')
-  }
-  if (flaw === 'unclosed') return one('syntax', 'has no closing quote', 'add it')
+  if (flaw === 'cut') return one('ends at #', 'put it in quotes, or a space before the comment')
+  if (flaw === 'unclosed') return one('has no closing quote', 'add it')
   if (flaw === 'after quote') {
-    return one('syntax', 'ends at its second quote', 'put all of it in quotes of the other kind')
+    return one('ends at its second quote', 'put all of it in quotes of the other kind')
   }
   if (quote === '' && /^[“”„‘’‚«»]/.test(value)) {
-    return one('syntax', 'includes its typographic quotes', 'use " or \' instead')
+    return one('includes its typographic quotes', 'use " or \' instead')
   }
-  const variables = /\$[{(A-Za-z_]/
-  if (quote !== "'" && variables.test(value.replace(/^\$(HOME|\{HOME\})(?=\/|$)/, ''))) {
+  // A value with both a $ and a single quote can only be written in backticks.
+  const isLiteral = quote === "'" || quote === '`'
+  if (!isLiteral && /\$[{(A-Za-z_]/.test(value.replace(/^\$(HOME|\{HOME\})(?=\/|$)/, ''))) {
     const advice = 'write the value itself, or put it in single quotes if the $ belongs to it'
-    return one('doubt', 'has a $, but variables are not replaced', advice)
+    return one('has a $, but variables are not replaced', advice)
   }
   return []
 }
@@ -120,13 +105,10 @@ function valueProblems({ line, name, value, quote, flaw }: Assignment): Settings
 function repeated(
   { line, name, value }: Assignment,
   last: ReadonlyMap<string, Assignment>,
-  isSetElsewhere: (name: string) => boolean,
 ): SettingsProblem[] {
-  const winner = last.get(name)
-  if (winner === undefined || winner.value === value) return []
-  const found = `${name} gets another value in line ${winner.line}, and that one counts`
-  const misses = isSetElsewhere(name) ? undefined : name
-  return [{ line, kind: 'doubt', found, advice: 'remove one of them', misses }]
+  const other = last.get(name)
+  if (other === undefined || other.value === value) return []
+  return [mistake(line, `${name} gets another value in line ${other.line}`, 'remove one of them')]
 }
 
 function unreadNote(unread: readonly Assignment[]): SettingsProblem[] {

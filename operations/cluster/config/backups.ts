@@ -24,11 +24,13 @@ export const withoutBackups = {
   BACKUP_KEY: '',
 }
 
+export const keepDaysMax = 3_650
+
 /** `backups` is undefined unless a bucket or a folder is set. */
 export function backupsConfig(read: ConfigReader): { readonly backups: BackupsConfig | undefined } {
   const { store } = storeConfig(read)
   const intervalMs = Math.round(read.fraction('BACKUP_INTERVAL_MINUTES', 60, [0.1, 1_440]) * 60_000)
-  const keepDays = read.integer('BACKUP_KEEP_DAYS', 28, [1, 3_650])
+  const keepDays = read.integer('BACKUP_KEEP_DAYS', 28, [1, keepDaysMax])
   const given = read.optional('BACKUP_KEY')
   const key = parseMachineKey(given ?? '')
   if (key === undefined && (given !== undefined || store !== undefined)) {

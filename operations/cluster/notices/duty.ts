@@ -1,4 +1,5 @@
 /** The duty that mails the operator. It connects a Notifier to the cluster and the mail server. */
+import { existsSync } from 'node:fs'
 import { uptime } from 'node:os'
 import { unlessOutage } from '../../../common/deadline.ts'
 import { automaticOperator } from '../../../office/work/audit-log.ts'
@@ -42,23 +43,36 @@ const FAILED_START_WAIT_MS = 30_000
  * A service that cannot start is tried again for ever, and never gets to its duties. So each failed
  * start counts as a look that has found that alone. The quiet hour holds as for any mail.
  */
-export async function tellOfFailedStart(cluster: Cluster, why: string): Promise<void> {
+export async function tellOfFailedStart(cluster: Cluster, text: string): Promise<void> {
   const { config, directory } = cluster
   const route = routeOf(config)
   if (typeof route === 'string' || isOnDuty(directory.path, 'notices')) return
   const signal = AbortSignal.timeout(FAILED_START_WAIT_MS)
   const sight: Sight = {
-    notices: [{ kind: 'start', key: 'up', text: hideSecrets(`The shop is closed. ${why}`) }],
+    notices: [{ kind: 'start', key: 'up', text: hideSecrets(text) }],
     unread: Object.keys(topics) as Kind[],
   }
   await withOffice(cluster, async (office) => {
     const usual = portsOf(cluster, { office, route, signal })
-    const ports = { ...usual, look: async () => sight, readLog: async () => undefined }
-    const place = { dataDir: directory.path, to: route.to }
+    const place = { dataDir: folderOfMemory(directory.path), to: route.to }
+    const ports: Ports = {
+      ...usual,
+      look: async () => sight,
+      readLog: async () => undefined,
+      save: (saved) => writeSaved(place, saved),
+    }
     const notifier = new Notifier(ports, readSaved(place, ports.uptimeMs()))
     // Without the audit log, a notifier waits for so many looks.
     for (let look = 0; look < LASTING_LOOKS; look += 1) await notifier.round()
   })
+}
+
+/**
+ * An email is sent only once it is recorded. If the data directory is what the start lacks, the
+ * record goes into the folder that systemd keeps for the service between its attempts.
+ */
+function folderOfMemory(dataDir: string): string {
+  return existsSync(dataDir) ? dataDir : (process.env.RUNTIME_DIRECTORY ?? dataDir)
 }
 
 type Parts = { readonly office: Office; readonly route: Route; readonly signal: AbortSignal }

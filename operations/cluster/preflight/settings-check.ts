@@ -1,38 +1,66 @@
-/** What `up`, `start-server-group` and `doctor` say about `.env` and the OTEL_ variables. */
-import { processEnvironment } from '../../../platform/config.ts'
-import { ConfigReader, describeConfigProblem } from '../../../platform/config-reader.ts'
+/** What starts, `doctor`, `status` and `backup` say about `.env` and the OTEL_ variables. */
+import {
+  loadConfig,
+  processEnvironment,
+  shellEnvironment,
+  type Tolerance,
+} from '../../../platform/config.ts'
+import {
+  ConfigError,
+  ConfigReader,
+  describeConfigProblem,
+} from '../../../platform/config-reader.ts'
 import { tracesConfig } from '../../../platform/observability/traces-config.ts'
-import { originOf, settingsProblems } from '../../../platform/settings/env-file.ts'
-import { isPermanent } from '../../../platform/settings/problems.ts'
+import { mistakesIn, originOf, settingsProblems } from '../../../platform/settings/env-file.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
-import type { Cluster } from '../cluster.ts'
-import type { ClusterDirectory } from '../directory.ts'
+import { type Cluster, givenTo } from '../cluster.ts'
+import { clusterConfig } from '../config.ts'
+import { addressVariables, engineVariables } from '../config/variables.ts'
 import { error, type Finding, ok, warning } from './finding.ts'
-import { madeWith } from '../directory/made-with.ts'
 
-/**
- * A mistake in `.env` is an error only if it would decide a permanent setting of new data. So a
- * marketplace that has run with a file also starts with it after an upgrade. `makesData`: whether
- * replicas are to run here.
- */
-export function checkSettings(directory: ClusterDirectory, makesData: boolean): Finding[] {
+export function checkSettings(cluster: Cluster): Finding[] {
   const subject = 'settings'
-  const ofFile = settingsProblems(processEnvironment()).map((problem) => {
-    const found = `${problem.place}: ${problem.found}`
-    if (problem.kind === 'note') return ok(subject, found)
-    const isFatal = makesData && isPermanent(problem) && !hasData(directory)
-    if (!isFatal) return warning(subject, found, problem.advice)
-    return error(subject, found, `${problem.advice}. ${problem.misses} cannot change later`)
-  })
-  return [...ofFile, ...checkTraces()]
+  const ofFile = settingsProblems(processEnvironment()).map(({ kind, place, found, advice }) =>
+    kind === 'note'
+      ? ok(subject, `${place}: ${found}`)
+      : error(subject, `${place}: ${found}`, advice),
+  )
+  const ofValues = wrongValues(cluster).map((found) => error(subject, found, 'see .env.example'))
+  return [...ofFile, ...ofValues, ...checkTraces()]
 }
 
-/** With the engine `postgres` it lies elsewhere, and only the record of a start tells of it. */
-function hasData(directory: ClusterDirectory): boolean {
-  const { CUSTOMERS_ENGINE, PRODUCTS_ENGINE } = directory.recordedEnvironment()
-  return (
-    madeWith(directory) !== undefined || [CUSTOMERS_ENGINE, PRODUCTS_ENGINE].includes('postgres')
-  )
+/** With a default in place of one of these, a command would miss the cluster or misread its data. */
+const neededToLook: readonly string[] = [
+  ...addressVariables,
+  ...engineVariables,
+  ...['DATA_DIR', 'CLUSTER_SECRET', 'DATABASE_URL', 'CURRENCY', 'CURRENCY_DECIMALS'],
+  ...['TLS_CA', 'TLS_CERT', 'TLS_KEY'],
+]
+
+/** For `status`, `doctor` and `backup`, which must work while `.env` has a wrong value. */
+export const toleratesFile: Tolerance = ({ variable }) =>
+  !neededToLook.includes(variable) && shellEnvironment()[variable] === undefined
+
+/** Those that were tolerated when the cluster was loaded. */
+function wrongValues(cluster: Cluster): string[] {
+  try {
+    loadConfig(clusterConfig, { ...givenTo(cluster), ...cluster.environment })
+    return []
+  } catch (reason) {
+    if (!(reason instanceof ConfigError)) throw reason
+    return reason.problems.map((problem) =>
+      describeConfigProblem(problem, originOf(problem.variable, givenTo(cluster))),
+    )
+  }
+}
+
+/** For a command that goes on all the same. True if it has told the user of any. */
+export function warnOfMistakes(cluster: Cluster): boolean {
+  const mistakes = [...mistakesIn(), ...wrongValues(cluster)]
+  if (mistakes.length === 0) return false
+  say([...mistakes, 'Until that is corrected, Agora refuses to start or restart.'].join('\n'))
+  return true
 }
 
 function checkTraces(): Finding[] {
@@ -49,13 +77,15 @@ function checkTraces(): Finding[] {
   ]
 }
 
-/** Tells the user what checkSettings() finds. False: nothing may be started. */
-export function settingsAllowStart(directory: ClusterDirectory, makesData: boolean): boolean {
-  const findings = checkSettings(directory, makesData)
-  for (const { found, advice } of findings) say(advice ? `${found}; ${advice}.` : `${found}.`)
-  if (findings.every(({ level }) => level !== 'error')) return true
-  say('Nothing was started.')
-  return false
+/** Tells the user what checkSettings() finds. Throws UsageError if nothing may be started. */
+export function requireSettings(cluster: Cluster): void {
+  const errors: string[] = []
+  for (const { level, found, advice } of checkSettings(cluster)) {
+    const sentence = advice ? `${found}; ${advice}.` : `${found}.`
+    if (level === 'error') errors.push(sentence)
+    else say(sentence)
+  }
+  if (errors.length > 0) throw new UsageError([...errors, 'Nothing was started.'].join('\n'))
 }
 
 /** For a machine with products replicas. The configuration allows others to have no keys. */

@@ -4,11 +4,7 @@
  */
 import { shellEnvironment } from '../../../platform/config.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
-import {
-  describeProblem,
-  readValues,
-  settingsProblems,
-} from '../../../platform/settings/env-file.ts'
+import { mistakesIn, readValues } from '../../../platform/settings/env-file.ts'
 import { variableNames } from '../../../platform/settings/names.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
@@ -52,13 +48,25 @@ export async function checkSettingsFor(targets: readonly Target[]): Promise<stri
 export async function handSettingsTo(target: Target): Promise<string | undefined> {
   const record = readSettingsRecord(target.part)
   if (record === undefined) return refusalOfSupervisor(target.part)
-  if (!mayChange(record, target)) return undefined
+  const ofFile = refusalOfFile(record)
+  if (ofFile !== undefined || !mayChange(record, target)) return ofFile
   return await askSupervisor(target.part, record, target.process.name)
 }
 
 /** Both of the above, for a command that goes on at once. */
 export async function applySettingsTo(target: Target): Promise<string | undefined> {
   return (await checkSettingsFor([target])) ?? (await handSettingsTo(target))
+}
+
+/** Whether handSettingsTo() has given the process settings that it has not yet started with. */
+export function hasPendingSettings({ part, process }: Target): boolean {
+  return readSettingsRecord(part)?.pending.includes(process.name) === true
+}
+
+/** Undoes the last handSettingsTo() for the next start of the process. False if that fails. */
+export async function takeSettingsBack({ part, process }: Target): Promise<boolean> {
+  if (readSettingsRecord(part)?.canUndo !== true) return false
+  return (await ask(part, process.name, 'undo')) !== undefined
 }
 
 /**
@@ -88,18 +96,19 @@ async function checkPart(
   const record = first && readSettingsRecord(first.part)
   // Without a record, handSettingsTo() refuses.
   if (first === undefined || record === undefined) return undefined
+  const ofFile = refusalOfFile(record)
+  if (ofFile !== undefined) return ofFile
   for (const note of withoutEffect(first.part, record, targets)) tell(note)
-  if (!targets.some((target) => mayChange(record, target))) {
-    // A line that is written wrongly changes no value, but was meant to.
-    for (const problem of settingsProblems(readValues(record.file), record.file)) {
-      if (problem.kind !== 'note') tell(describeProblem(problem))
-    }
-    return undefined
-  }
-  const refusal = await askSupervisor(first.part, record, undefined, tell)
+  if (!targets.some((target) => mayChange(record, target))) return undefined
+  const refusal = await askSupervisor(first.part, record, undefined)
   const changes = [...new Set(targets.flatMap(changesFor))].sort()
   if (refusal === undefined && changes.length > 0) tell(`Changed in .env: ${changes.join(', ')}`)
   return refusal
+}
+
+/** A line that is written wrongly changes no value, so the supervisor would not even be asked. */
+function refusalOfFile({ file }: SettingsRecord): string | undefined {
+  return mistakesIn(file).join('\n') || undefined
 }
 
 /** The supervisor is asked only if this is true, so that other restarts work on a full disk. */
@@ -116,13 +125,11 @@ async function askSupervisor(
   part: ClusterDirectory,
   { file }: SettingsRecord,
   name: string | undefined,
-  tell: (line: string) => void = () => {},
 ): Promise<string | undefined> {
   const answer = await ask(part, name)
   if (answer === undefined) {
     return `${file} has changed, and ${commandOf(part)} does not answer. See what it has printed.`
   }
-  for (const warning of answer.warnings) tell(warning)
   return answer.refusal && `${file} cannot be applied. ${answer.refusal}`
 }
 

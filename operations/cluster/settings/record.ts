@@ -33,6 +33,8 @@ export type SettingsRecord = {
   readonly processes: Readonly<Record<string, Digests>>
   /** The processes that get other settings at their next start. */
   readonly pending: readonly string[]
+  /** It can give a process its former settings back. A running supervisor of 0.5.0 cannot. */
+  readonly canUndo?: true
 }
 
 /** The beginning of the path of each file about the supervisor of this part. */

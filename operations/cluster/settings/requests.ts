@@ -15,13 +15,13 @@ import { stemOf } from './record.ts'
 export type Answer = {
   /** Why the file cannot be applied. Undefined: it can. */
   readonly refusal?: string | undefined
-  /** Lines of the file that are probably mistakes. */
-  readonly warnings: readonly string[]
 }
 
 export type Request = {
   /** The process that gets the settings at its next start. Undefined: they are only checked. */
   readonly name: string | undefined
+  /** That process is to get the settings that it had before the last request for it. */
+  readonly isUndo: boolean
   /** Throws the error of the file system. */
   answer(answer: Answer): void
 }
@@ -29,8 +29,12 @@ export type Request = {
 const answerTimeoutMs = 60_000
 
 /** Undefined: the supervisor does not answer. */
-export async function ask(part: ClusterDirectory, name = ''): Promise<Answer | undefined> {
-  const stem = `${stemOf(part)}.${randomBytes(6).toString('hex')}.${name}`
+export async function ask(
+  part: ClusterDirectory,
+  name = '',
+  kind?: 'undo',
+): Promise<Answer | undefined> {
+  const stem = `${stemOf(part)}.${randomBytes(6).toString('hex')}.${name}${kind ? `.${kind}` : ''}`
   const [request, answer] = [`${stem}.request`, `${stem}.answer`]
   writeFileSync(request, '', { mode: 0o600 })
   try {
@@ -49,9 +53,13 @@ export function takeRequests(part: ClusterDirectory): Request[] {
     if (!path.startsWith(`${stemOf(part)}.`) || !path.endsWith('.request')) return []
     rmSync(path, { force: true })
     const answerPath = path.replace(/request$/, 'answer')
+    const [, , name, kind] = file.split('.')
     return {
-      name: file.split('.')[2] || undefined,
-      answer: (answer: Answer) => writeFileAtomically(answerPath, JSON.stringify(answer)),
+      name: name || undefined,
+      isUndo: kind === 'undo',
+      // The commands of 0.5.0 expect `warnings`.
+      answer: (answer: Answer) =>
+        writeFileAtomically(answerPath, JSON.stringify({ ...answer, warnings: [] })),
     }
   })
 }

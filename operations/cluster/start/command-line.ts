@@ -59,7 +59,8 @@ export function addUpCommand(program: Command, duties: readonly Duty[]): void {
     .option('--ready-file <file>', 'when everything is ready, write the same JSON to a file')
     .option('--ready-timeout <seconds>', 'how long to wait until it is ready', parseCount, 120)
     .action(async (flags) => {
-      process.exitCode = await runUp(flags, duties)
+      const { attemptStart } = await import('./failed-start.ts')
+      process.exitCode = await attemptStart(flags.dataDir, () => runUp(flags, duties))
     })
 }
 
@@ -115,6 +116,8 @@ export function addStartServerGroupCommand(program: Command, duties: readonly Du
     .argument('<group>', groupChoices, parseGroup)
     .action(async (group: Group, { dataDir }) => {
       const { startServerGroup } = await import('./start-server-group.ts')
-      process.exitCode = await startServerGroup(joinedCluster(dataDir), group, duties)
+      const { attemptStart } = await import('./failed-start.ts')
+      const start = () => startServerGroup(joinedCluster(dataDir), group, duties)
+      process.exitCode = await attemptStart(dataDir, start)
     })
 }

@@ -1,7 +1,8 @@
 /**
  * Keeps the settings of a supervisor's processes. A process gets other settings only when an
  * operator has asked for its start, and the whole `.env` has passed the checks. After a crash it
- * returns with those that it had, whatever the file says by then.
+ * returns with those that it had, whatever the file says by then. If it does not stay up with
+ * new ones, the command that has restarted it asks for the former ones again.
  */
 import { randomBytes } from 'node:crypto'
 import { messageOf } from '../../../common/errors.ts'
@@ -11,10 +12,9 @@ import { processIdentity } from '../../../platform/postgres/processes.ts'
 import {
   addValues,
   completeMark,
-  describeProblem,
+  mistakesIn,
   readValues,
   settingsPath,
-  settingsProblems,
 } from '../../../platform/settings/env-file.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { type Cluster, environmentOf, givenTo, withSettings } from '../cluster.ts'
@@ -47,6 +47,8 @@ export class SettingsKeeper {
   /** By the name of the process: what it has, and what it gets at its next start. */
   readonly #running = new Map<string, Settings>()
   readonly #pending = new Map<string, Settings>()
+  /** By the name of the process: what it and the supervisor had before it was last given others. */
+  readonly #former = new Map<string, { readonly own: Settings; readonly latest: Settings }>()
   readonly #timer = setInterval(() => void this.#answerRequests(), pollMs).unref()
   #latest: Settings
   /** The lists of members, once `./agora members` has changed one. They hold for all processes. */
@@ -105,6 +107,7 @@ export class SettingsKeeper {
         [...this.#running].map(([name, { values }]) => [name, digests(values)]),
       ),
       pending: [...this.#pending.keys()],
+      canUndo: true,
     }
     const text = JSON.stringify(record)
     if (text !== this.#saved) writeSettingsRecord(this.#part, record)
@@ -135,9 +138,23 @@ export class SettingsKeeper {
     }
   }
 
-  async #answer({ name, answer }: Request): Promise<void> {
+  #undo(name: string): void {
+    const former = this.#former.get(name)
+    if (former === undefined) return
+    this.#pending.delete(name)
+    this.#running.set(name, former.own)
+    this.#take(former.latest)
+    this.save()
+  }
+
+  async #answer({ name, isUndo, answer }: Request): Promise<void> {
+    if (isUndo && name !== undefined) {
+      this.#undo(name)
+      return answer({})
+    }
     const { settings, ...verdict } = await this.#judgeFile()
     if (name === undefined || settings === undefined) return answer(verdict)
+    this.#former.set(name, { own: this.#running.get(name) ?? this.#latest, latest: this.#latest })
     this.#pending.set(name, settings)
     try {
       this.save()
@@ -151,21 +168,20 @@ export class SettingsKeeper {
 
   /** `settings` is missing if the file is refused. */
   async #judgeFile(): Promise<Answer & { readonly settings?: Settings }> {
-    let warnings: string[] = []
     try {
+      const mistakes = mistakesIn(settingsPath)
+      if (mistakes.length > 0) return { refusal: mistakes.join('\n') }
       const values = readValues(settingsPath)
       const given = { ...this.#shell }
       addValues(given, values)
-      const problems = settingsProblems(given, settingsPath)
-      warnings = problems.filter(({ kind }) => kind !== 'note').map(describeProblem)
       const cluster = withSettings(this.#first, given)
       const earlier = { first: this.#first, latest: this.#latest.cluster }
       const obstacles = await obstaclesTo(cluster, earlier, this.#part.group)
-      if (obstacles.length > 0) return { refusal: obstacles.join('\n'), warnings }
-      return { settings: { values, cluster }, warnings }
+      if (obstacles.length > 0) return { refusal: obstacles.join('\n') }
+      return { settings: { values, cluster } }
     } catch (error) {
       const advice = error instanceof ConfigError ? '\nCorrect that, and try again.' : ''
-      return { refusal: messageOf(error) + advice, warnings }
+      return { refusal: messageOf(error) + advice }
     }
   }
 }

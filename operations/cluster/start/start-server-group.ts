@@ -7,7 +7,7 @@ import { rememberCurrency } from '../../../platform/currency-config.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
 import { say } from '../../../roles/cli/output.ts'
-import { bucketProblems, settingsAllowStart } from '../preflight/settings-check.ts'
+import { bucketProblems, requireSettings } from '../preflight/settings-check.ts'
 import { mailServerProblems } from '../preflight/mail-server.ts'
 import { rulesProblems } from '../preflight/rules-file.ts'
 import type { Cluster } from '../cluster.ts'
@@ -27,6 +27,7 @@ import { databaseProblems } from '../preflight/database-problems.ts'
 import { refuseSharedDatabase } from '../config/database-url.ts'
 import { onThisMachine, portProblems } from '../preflight/ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
+import { reportFailedStart } from './failed-start.ts'
 import { keptBy, runUntilStopped } from './run.ts'
 import { secretProblems } from '../secrets/digest.ts'
 import { haltProblems } from '../secrets/halted.ts'
@@ -63,7 +64,7 @@ export async function startServerGroup(
   duties: readonly Duty[] = [],
 ): Promise<number> {
   const { directory } = cluster
-  if (!settingsAllowStart(directory, isDatabaseGroup(group))) return exitCodes.usage
+  requireSettings(cluster)
   const processes = planCluster(cluster.config).filter((plan) => plan.group === group)
   const plans = await onThisMachine(processes)
   if (plans.length === 0) {
@@ -86,6 +87,7 @@ export async function startServerGroup(
   ]
   if (problems.length > 0) {
     for (const problem of problems) say(problem)
+    await reportFailedStart(cluster, problems.join(' '))
     return exitCodes.error
   }
   directory.create()

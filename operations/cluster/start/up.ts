@@ -11,7 +11,7 @@ import { isTestKey } from '../../../integrations/stripe/config.ts'
 import { withoutCredentials } from '../../../platform/secrets/hide.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
-import { bucketProblems, settingsAllowStart } from '../preflight/settings-check.ts'
+import { bucketProblems, requireSettings } from '../preflight/settings-check.ts'
 import { mailServerProblems } from '../preflight/mail-server.ts'
 import { rulesProblems } from '../preflight/rules-file.ts'
 import type { Cluster } from '../cluster.ts'
@@ -24,6 +24,7 @@ import { currencyProblem } from '../preflight/currency.ts'
 import { dataProblems } from '../preflight/data-problems.ts'
 import { databaseProblems } from '../preflight/database-problems.ts'
 import { allReady } from './all-ready.ts'
+import { reportFailedStart } from './failed-start.ts'
 import { fixedSites, listenNote, listenProblems } from './listen.ts'
 import { portProblems } from '../preflight/ports.ts'
 import { needsReplicas, startAfterReplicas } from './replicas-first.ts'
@@ -67,7 +68,7 @@ export type UpOptions = {
 /** Resolves with the exit code once everything has stopped again. */
 export async function up(cluster: Cluster, options: UpOptions): Promise<number> {
   const { directory } = cluster
-  if (!settingsAllowStart(directory, true)) return exitCodes.usage
+  requireSettings(cluster)
   const plans = planCluster(cluster.config)
   const problems = await startProblems(cluster, plans, options)
   if (problems.length > 0) {
@@ -133,17 +134,6 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
     )
   }
   return exitCode
-}
-
-/** Mails the operator, unless she is watching, or the marketplace runs already. */
-async function reportFailedStart(cluster: Cluster, why: string): Promise<void> {
-  const { config, directory } = cluster
-  const isKnown = process.stderr.isTTY || runningParts(directory).length > 0
-  if (config.operatorEmail === undefined || isKnown) return
-  const { tellOfFailedStart } = await import('../notices/duty.ts')
-  await tellOfFailedStart(cluster, why).catch((error) => {
-    say(`Mail to the operator: ${messageOf(error)}`)
-  })
 }
 
 /** Why the cluster cannot start. Also stops what an earlier cluster has left behind. */

@@ -24,9 +24,11 @@ export function addStatusCommand(program: Command): void {
       const { printResult } = await import('./print.ts')
       const { untilWhole } = await import('./problems.ts')
       const { warnedStatus } = await import('./warned.ts')
+      const { toleratesFile, warnOfMistakes } = await import('../preflight/settings-check.ts')
       // Also if there is no cluster.
       process.exitCode = nothingWorks
-      const cluster = existingCluster(dataDir)
+      const cluster = existingCluster(dataDir, toleratesFile)
+      warnOfMistakes(cluster)
       const read = () => readStatus(cluster)
       const waited = wait === undefined ? undefined : await untilWhole(read, wait * 1_000)
       const incomplete = waited?.isWhole === false ? 16 : 0

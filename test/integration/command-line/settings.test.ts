@@ -61,6 +61,35 @@ describe('settings', () => {
     expect(existsSync(path('here', '.agora', 'products-0'))).toBe(false)
   })
 
+  it.each([
+    ['COMMISSION_PERCENT 12', 'line 1: this line is no assignment'],
+    ['COMMISSION_PERCENT=12%', 'line 1: COMMISSION_PERCENT is "12%"'],
+    ['SMTP_URL=smtp://127.0.0.1:1\nMAIL_FROM a@b.test', 'line 2: this line is no assignment'],
+    ['SHOP_NAME=Caf\u00e9', 'line 1: this line is not text in UTF-8'],
+  ])('such as %j stop each start, but not doctor, status and down', async (text, named) => {
+    const program = configure(`${text}\nCLUSTER_SECRET=a secret for this test only`, 'latin1')
+    for (const command of ['up', 'start-server-group payment', 'office']) {
+      const refusal = { code: 2, stderr: expect.stringContaining(named) }
+      expect(await agora(command, { program })).toMatchObject(refusal)
+    }
+    expect(existsSync(path('here', '.agora'))).toBe(false)
+    const doctor = await agora('doctor', { program })
+    expect(doctor).toMatchObject({ code: 1, stdout: expect.stringContaining(named) })
+    expect(await agora('status', { program })).toMatchObject({
+      stdout: expect.stringContaining('No process of this cluster answers'),
+      stderr: expect.stringContaining(named),
+    })
+    expect(await agora('down', { program })).toMatchObject({ code: 0 })
+  })
+
+  it('with a mistake stop a restore before it opens the backup', async () => {
+    const program = configure('DATA_DIR /srv/agora')
+    for (const command of ['restore backup.gz', 'restore --key backup.key']) {
+      const refusal = { code: 2, stderr: expect.stringContaining('write DATA_DIR=value') }
+      expect(await agora(command, { program })).toMatchObject(refusal)
+    }
+  })
+
   it('that are refused are named with their line, and without their password', async () => {
     const program = configure('\nDATABASE_URL=postgres://agora:Ab3/xY9@host/agora')
     const { code, stdout, stderr } = await agora('doctor', { program })
