@@ -1,24 +1,20 @@
 /** `./agora kill|pause|resume|restart PROCESS` in a running cluster. */
-import { connectionProblem } from '../../../platform/connection.ts'
-import { sendSignal, waitFor } from '../../../platform/postgres/processes.ts'
+import { sendSignal } from '../../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../directory.ts'
-import { isDatabaseGroup } from '../plan.ts'
 import {
   type RecordedProcess,
   runningParts,
   runningProcesses,
   runningSupervisor,
   signalProcess,
-  terminate,
 } from '../processes/running.ts'
 import { applySettingsTo } from '../settings/apply.ts'
+import { NextRun, restartTimeoutMs } from './next-run.ts'
 import { refusedSettings } from './refused-settings.ts'
 
 export type ProcessCommand = 'kill' | 'pause' | 'resume' | 'restart'
-
-const restartTimeoutMs = 30_000
 
 /** Resolves with the exit code. */
 export async function controlProcess(
@@ -57,8 +53,7 @@ export async function controlProcess(
         say(problem)
         return exitCodes.error
       }
-      stopForRestart(found)
-      return await waitForRestart(found)
+      return await restartProcess(found)
     }
   }
 }
@@ -100,32 +95,18 @@ export function findRecorded(
   return exitCodes.notFound
 }
 
-/** The supervisor then starts it again. */
-export function stopForRestart({ part, process }: RecordedProcess): void {
-  part.release(process.name)
-  terminate(part, process)
-}
-
-/**
- * Waits until the supervisor has started the process again, and until a server can be reached.
- * Resolves with the exit code.
- */
-export async function waitForRestart({
-  part,
-  process: { name, pid },
-}: RecordedProcess): Promise<ExitCode> {
-  const hasRestarted = await waitFor(
-    async () => {
-      const now = part.findProcess(name)
-      if (now?.state !== 'running' || now.pid === pid) return false
-      // A replica may have a lot to read first.
-      return isDatabaseGroup(now.group) || (await connectionProblem(now)) === ''
-    },
-    { timeoutMs: restartTimeoutMs },
-  )
-  if (!hasRestarted) {
+/** Also starts one that is held down. Tells the user the outcome, and resolves with the exit code. */
+export async function restartProcess(target: RecordedProcess): Promise<ExitCode> {
+  const next = new NextRun(target).begin()
+  const { name } = next
+  const remaining = await next.settle()
+  if (next.hasEnded()) {
+    say(await next.rollBack())
+    return exitCodes.error
+  }
+  if (remaining !== undefined) {
     const seconds = restartTimeoutMs / 1_000
-    say(`${name} has not started within ${seconds} s. Its log: ${part.logPath(name)}`)
+    say(`${name} has not started within ${seconds} s. Its log: ${target.part.logPath(name)}`)
     return exitCodes.error
   }
   say(`${name} is running again.`)

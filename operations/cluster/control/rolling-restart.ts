@@ -12,8 +12,9 @@ import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { currencyProblem } from '../preflight/currency.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
-import { stopForRestart, supervisedProcesses } from './control.ts'
+import { supervisedProcesses } from './control.ts'
 import { hasHalted, problemsAround } from './halted-others.ts'
+import { NextRun, restartTimeoutMs } from './next-run.ts'
 import { refusedSettings } from './refused-settings.ts'
 import { rollingObstacle } from './rolling-obstacle.ts'
 import { isRunning, type RecordedProcess } from '../processes/running.ts'
@@ -66,26 +67,53 @@ export async function restartRolling(
     return exitCodes.error
   }
   rememberCurrency(cluster.directory.path, cluster.config)
-  let done = 0
+  return await restartAll(cluster, targets, timeoutMs)
+}
+
+async function restartAll(
+  cluster: Cluster,
+  targets: readonly RecordedProcess[],
+  timeoutMs: number,
+): Promise<ExitCode> {
+  const done: NextRun[] = []
+  let lacksPayment = false
   for (const group of groups) {
     const ofGroup = targets.filter(({ process }) => process.group === group)
     if (ofGroup.length === 0) continue
-    for (const target of inOrder(ofGroup, await readStatus(cluster, group))) {
-      const { name } = target.process
+    const members = await readStatus(cluster, group)
+    // The others work without it, and nothing is worse than before if it fails again.
+    const mayFail = group === 'payment' && groupProblems(members).size > 0
+    for (const target of inOrder(ofGroup, members)) {
       const startedAtMs = performance.now()
-      const problem = await restart(cluster, target, timeoutMs)
-      if (problem !== undefined) {
-        say(`${problem}\nOnce this is solved, run the command again.`)
-        return exitCodes.error
+      const outcome = await restart(
+        cluster,
+        target,
+        mayFail ? Math.min(timeoutMs, restartTimeoutMs) : timeoutMs,
+      )
+      if (typeof outcome === 'string') {
+        say(mayFail ? outcome : `${outcome}\n${runAgain}`)
+        if (!mayFail) return exitCodes.error
+        lacksPayment = true
+        continue
       }
-      done += 1
+      done.push(outcome)
       const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
-      const count = targets.length > 1 ? ` (${done} of ${targets.length})` : ''
-      say(`${name} is running again after ${seconds} s${count}.`)
+      const count = targets.length > 1 ? ` (${done.length} of ${targets.length})` : ''
+      say(`${outcome.name} is running again after ${seconds} s${count}.`)
+      // New settings may end a process only when it gets work.
+      const ended = done.filter((one) => one.hasNewSettings && one.hasEnded())
+      if (ended.length === 0) continue
+      for (const one of ended) say(await one.rollBack())
+      say(runAgain)
+      return exitCodes.error
     }
   }
-  return exitCodes.ok
+  if (!lacksPayment) return exitCodes.ok
+  if (done.length > 0) say('The payment service still does not work. All others were restarted.')
+  return exitCodes.error
 }
+
+const runAgain = 'Once this is solved, run the command again.'
 
 /**
  * Those that have halted come first, then others that do not work. The leader comes last, so that
@@ -105,12 +133,12 @@ function inOrder(
   return targets.toSorted((a, b) => rank(a) - rank(b))
 }
 
-/** Resolves with what went wrong, for the user. Undefined: the process and its group work. */
+/** Resolves with the new run once it and its group work, or else with what went wrong. */
 async function restart(
   cluster: Cluster,
   target: RecordedProcess,
   timeoutMs: number,
-): Promise<string | undefined> {
+): Promise<NextRun | string> {
   const { part, process } = target
   const { name, group } = process
   const worksAlone = isDatabaseGroup(group) && cluster.config.engines[group] === 'postgres'
@@ -128,17 +156,16 @@ async function restart(
 
   const refusal = await handSettingsTo(target)
   if (refusal !== undefined) return `${name} was not restarted. ${refusal}`
-  stopForRestart(target)
-  const notBack = await whatRemains(timeoutMs, async () => {
-    const next = part.findProcess(name)
-    // A server finishes its requests while the next process takes new ones.
-    const isReplaced = next?.state === 'running' && next.pid !== process.pid
-    // Until all earlier ones have ended, one of them may be what answers.
+  const next = new NextRun(target).begin()
+  const notBack = await next.settle(timeoutMs, async () => {
+    // A server finishes its requests while the next process takes new ones. Until all earlier ones
+    // have ended, one of them may be what answers.
     const isAlone = part.processes().filter((one) => one.name === name).length === 1
-    if (isReplaced && isAlone && !isRunning(part, process)) return await problemsNow()
-    return new Map([[name, 'it has not started again']])
+    if (isAlone && !isRunning(part, process)) return await problemsNow()
+    return new Map([[name, 'the former process has not ended']])
   })
-  if (notBack === undefined) return undefined
+  if (next.hasEnded()) return await next.rollBack()
+  if (notBack === undefined) return next
   return `${name} was restarted, but its group does not work as before:\n${notBack}
 Its log: ${part.logPath(name)}`
 }

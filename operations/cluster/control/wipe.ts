@@ -27,7 +27,7 @@ import {
 import { deleteReplicaData, setReplicaDataAside } from '../members/member-process.ts'
 import { askGroup, pinnedOn, rememberPresentMembers } from '../groups/present.ts'
 import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
-import { findRecorded, waitForRestart } from './control.ts'
+import { findRecorded, restartProcess } from './control.ts'
 import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'
 import { mayHoldOtherGroup } from './stopped-disk.ts'
 import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe-check.ts'
@@ -95,8 +95,7 @@ export async function wipe(
     say(`Its disk is empty. It stays down. To start it: ./agora restart ${name}`)
     return exitCodes.ok
   }
-  directory.release(name)
-  const code = await waitForRestart(found)
+  const code = await restartProcess(found)
   if (code !== exitCodes.ok) return code
   return await (group === 'products' ? isOutside(cluster, id) : hasReturned(cluster, id))
 }

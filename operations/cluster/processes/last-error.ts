@@ -35,7 +35,11 @@ export function causeOfCrash(logPath: string, fromByte: number): string {
     .findLast(({ level }) => level === fatalLevel)
   if (fatal === undefined) {
     const plain = lines.filter((line) => line.trim() !== '' && jsonIn(line) === undefined)
-    return plain.slice(-plainLinesMax).join('\n')
+    // When its heap is full, Node.js prints this line in the middle of a long native stack trace.
+    return (
+      plain.find((line) => line.startsWith('FATAL ERROR: ')) ??
+      plain.slice(-plainLinesMax).join('\n')
+    )
   }
   const message = String(fatal.msg)
   // pino appends the cause of an error to its message, even if that already ends with it.
