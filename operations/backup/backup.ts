@@ -32,7 +32,9 @@ export async function backup(
   { isCopiedElsewhere = false } = {},
 ): Promise<void> {
   const startedAtMs = performance.now()
-  const written = await fromAnyMember((failures) => intoFile(path, (writer) => copyAll(cluster, writer, failures)))
+  const written = await fromAnyMember((failures) =>
+    intoFile(path, (writer) => copyAll(cluster, writer, failures)),
+  )
   const isWithData = !isCopiedElsewhere && (await isOnDataDisk(cluster, path))
   for (const problem of await recordBackup(cluster, written, { isWithData })) say(problem)
   for (const problem of await checkRoomForNext(path, written.sizeBytes)) say(problem)
@@ -67,7 +69,11 @@ export async function intoFile<Result>(
 }
 
 /** One attempt of fromAnyMember(). Resolves with how long writes have waited. */
-export async function copyAll(cluster: Cluster, writer: BackupWriter, failures: Failures): Promise<number> {
+export async function copyAll(
+  cluster: Cluster,
+  writer: BackupWriter,
+  failures: Failures,
+): Promise<number> {
   const groups = callAllGroups(cluster)
   const ledger = new PaymentLedger(cluster)
   const opened: { close(): void }[] = [...groups, ledger]

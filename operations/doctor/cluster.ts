@@ -56,7 +56,7 @@ export async function checkCluster(
     ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
     ...warningsIn(withWarnings(status, situationOf(cluster)))
       .filter(({ kind }) => kind !== 'pictures' && kind !== 'payments')
-      .map(({ kind, found, advice }) => warning(kind, found, advice)),
+      .map(({ kind, found, advice }) => (kind === 'damage' ? error : warning)(kind, found, advice)),
     ...(await checkConnections(await withPresentMembers(cluster), status)),
     ...checkClocks(status),
     ...(await checkPartners(cluster)),

@@ -99,7 +99,9 @@ export class Exports {
   /** Newest last. */
   #stored: StoredExport[] = []
   #making: Making | undefined
-  #failure: { readonly exportId: string; readonly error: unknown; readonly atMs: number } | undefined
+  #failure:
+    | { readonly exportId: string; readonly error: unknown; readonly atMs: number }
+    | undefined
   /** Why nothing is offered at the moment. */
   #suspended: string | undefined
 

@@ -53,7 +53,10 @@ export async function makeBackups(current: () => Cluster, signal: AbortSignal): 
       if (signal.aborted) return
       failures += 1
       const problem = `The last backup has failed. ${hideSecrets(messageOf(error))}`
-      const waitMs = error instanceof MissingDisk ? notYet(config).waitMs : retryAfterMs(failures, before.intervalMs)
+      const waitMs =
+        error instanceof MissingDisk
+          ? notYet(config).waitMs
+          : retryAfterMs(failures, before.intervalMs)
       last = { ...before, problem, waitMs }
     }
     const { waitMs, ...state } = last

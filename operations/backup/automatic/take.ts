@@ -60,7 +60,9 @@ export async function takeBackup(
   const cluster = await withPresentMembers(job.cluster)
   const path = await freeWorkFile(cluster)
   try {
-    const { totals, sizeBytes } = await fromAnyMember((failures) => copyInto(path, { cluster, signal }, failures))
+    const { totals, sizeBytes } = await fromAnyMember((failures) =>
+      copyInto(path, { cluster, signal }, failures),
+    )
     const { takenAt } = await validate(path, signal)
     const name = backupName(marketplace, takenAt)
     const about = { marketplace, takenAt, totals, carried: carriedBy(job.cluster) }

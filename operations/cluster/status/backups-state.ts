@@ -27,13 +27,16 @@ export type BackupsState = z.infer<typeof stateSchema>
 /** It also holds a backup until that is in the store. */
 export const workFolderIn = (dataDir: string): string => join(dataDir, 'automatic-backups')
 
-export const backupsStatePath = (dataDir: string): string => join(workFolderIn(dataDir), 'state.json')
+export const backupsStatePath = (dataDir: string): string =>
+  join(workFolderIn(dataDir), 'state.json')
 
 /** Undefined: this machine takes no backups, or a later version has written the file. */
 export function readBackupsState(dataDir: string): BackupsState | undefined {
   if (!isOnDuty(dataDir, 'backups')) return undefined
   try {
-    return stateSchema.extend({ version: z.literal(version) }).parse(readJson(backupsStatePath(dataDir)))
+    return stateSchema
+      .extend({ version: z.literal(version) })
+      .parse(readJson(backupsStatePath(dataDir)))
   } catch {
     return undefined
   }

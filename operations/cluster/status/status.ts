@@ -26,6 +26,8 @@ export type Warning = {
   readonly kind:
     | 'backup'
     | 'certificate'
+    | 'clock'
+    | 'damage'
     | 'disk'
     | 'identity'
     | 'payments'

@@ -1,5 +1,5 @@
 /**
- * Warns of what will go wrong unless somebody acts: backups, certificates, disks and pictures.
+ * Warns of what will go wrong unless somebody acts: damage, backups, certificates, disks, pictures.
  * deploy/monitoring/alerts.yml has the same rules.
  */
 import { groupBy } from '../../../common/group-by.ts'
@@ -12,6 +12,7 @@ import { type Cluster, isOnNetwork } from '../cluster.ts'
 import { formatDuration, formatSize } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import { describeStale, type VariablesByProcess } from '../settings/stale.ts'
+import { damageWarnings } from './damage.ts'
 import { bucketWarnings } from './pictures.ts'
 import type { ProcessStatus, Warning } from './status.ts'
 
@@ -58,6 +59,7 @@ export function withWarnings(
 ): ProcessStatus[] {
   const members = processes.filter(({ role }) => role !== 'removed')
   const all = [
+    ...damageWarnings(members),
     ...ofAutomaticBackups(members, situation),
     ...ofBackup(members, situation),
     ...ofCertificates(members, situation),
