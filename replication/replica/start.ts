@@ -22,6 +22,7 @@ import { groupNameOf, type ReplicaPlan, type ServiceContext } from './plan.ts'
 import { watchDetails } from './watch/details.ts'
 import { serveWhenReady, watchWritable } from './watch/readiness.ts'
 import { openReplicated } from './replicated.ts'
+import { skippingAheadFirst } from './restored-copy.ts'
 import { TransitionLog } from './watch/transition-log.ts'
 import { withDataSettings } from './status.ts'
 
@@ -185,7 +186,11 @@ function watch<Body extends { readonly type: string }, M>(
     logger,
   })
   const groupClock = startGroupClock({
-    log: ordered,
+    log: skippingAheadFirst(ordered, {
+      dataDir: plan.config.dataDir,
+      groupName: groupNameOf(plan),
+      groupTimeMs: () => groupTime().unixMs,
+    }),
     self: plan.self.id,
     clock: pollClock,
     intervalMs: clockIntervalMs,

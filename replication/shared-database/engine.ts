@@ -8,7 +8,7 @@ import { noCommittedRows } from '../../platform/postgres/tables/committed-rows.t
 import { openSharedPostgres, type SharedPostgres } from '../../platform/postgres/shared-postgres.ts'
 import { hasTraces } from '../../platform/observability/traces.ts'
 import { notCompared } from '../consistency-check/schedule.ts'
-import { systemClock } from '../driver/timers.ts'
+import { pollClock, systemClock } from '../driver/timers.ts'
 import { CommandTraces } from '../replica/watch/command-traces.ts'
 import { DatabaseWatch } from '../replica/watch/database-watch.ts'
 import type { ReplicaConfig } from '../replica/config.ts'
@@ -25,7 +25,14 @@ import { SharingMembers } from './members.ts'
 import { Reconnecting } from './reconnecting.ts'
 import { finishRestore } from './restored.ts'
 import { SharedStateMachine } from './state-machine.ts'
-import { noteUsed, refuseIfUsed, usedNotePath } from './used.ts'
+import {
+  NOTE_EVERY_MS,
+  notedTimeMs,
+  noteUsed,
+  refuseIfOlder,
+  refuseIfUsed,
+  usedNotePath,
+} from './used.ts'
 
 type Connected<Body extends { readonly type: string }> = Connection<
   Command<Body | GroupBody>,
@@ -55,9 +62,13 @@ export async function openSharedDatabase<Body extends { readonly type: string },
     onFatal,
   })
   stops.add(() => database.close())
-  noteUsed(usedNotePath(plan.config.dataDir, groupNameOf(plan)), logger)
   const { registry: metrics, ...measured } = createReplicaMetrics(name)
   const applied = () => database.latest.stateMachine.applied
+  const usedNote = usedNotePath(plan.config.dataDir, groupNameOf(plan))
+  const note = (): void => noteUsed(usedNote, applied().time.unixMs, logger)
+  note()
+  stops.add(note)
+  stops.add(pollClock.every(NOTE_EVERY_MS, note).cancel)
   const log = new SharedLog({
     self: plan.self.id,
     database,
@@ -134,6 +145,8 @@ async function connect<Body extends { readonly type: string }, M>(
   // The data belongs to the whole group, however many processes it has.
   const madeWith = { ...plan.madeWith, members: undefined }
   const identity = new DataIdentity({ ...plan, members: [], madeWith }, group)
+  // Before the database is read, because other processes of this machine go on meanwhile.
+  const notedMs = former === undefined ? notedTimeMs(usedNotePath(config.dataDir, group)) : 0
   const postgres = await openSharedPostgres({
     url: requireUrl(config),
     group,
@@ -163,7 +176,8 @@ async function connect<Body extends { readonly type: string }, M>(
   try {
     const writer = traces?.queryingWith(postgres.writer) ?? postgres.writer
     const stateMachine = await SharedStateMachine.open(writer, application, members)
-    await finishRestore(writer, stateMachine)
+    const isRestored = await finishRestore(writer, stateMachine)
+    if (!isRestored) refuseIfOlder(stateMachine.applied.time.unixMs, notedMs)
     const apply: Connected<Body>['apply'] = (commands) =>
       traces?.apply(commands, () => stateMachine.apply(commands)) ?? stateMachine.apply(commands)
     return { ...postgres, host: postgres.primary.host, stateMachine, apply }

@@ -5,8 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Client } from 'pg'
 import { assert } from '../../common/assert.ts'
-import type { Command } from '../state-machine/application.ts'
-import type { SkipAheadBody } from '../state-machine/restore.ts'
+import { skipAheadCommand } from '../state-machine/restore.ts'
 import type { SharedStateMachine } from './state-machine.ts'
 
 async function has(client: Client, sql: string): Promise<boolean> {
@@ -30,26 +29,21 @@ export async function noteRestore(client: Client, gap: number): Promise<void> {
     INSERT INTO replica.restored (id, gap) VALUES ('${randomUUID()}', ${gap})`)
 }
 
-/** Several processes may find the note. Its id is that of their request, so it has one effect. */
+/**
+ * Several processes may find the note. Its id is that of their request, so it has one effect.
+ * False: there is none.
+ */
 export async function finishRestore<Body extends { readonly type: string }>(
   client: Client,
   stateMachine: SharedStateMachine<Body>,
-): Promise<void> {
-  if (!(await has(client, "to_regclass('replica.restored')"))) return
+): Promise<boolean> {
+  if (!(await has(client, "to_regclass('replica.restored')"))) return false
   const [note] = (await client.query('SELECT id, gap FROM replica.restored')).rows
-  if (note === undefined) return
-  const atMs = Date.now()
-  const command: Command<SkipAheadBody> = {
-    request: {
-      requestId: `skipped/${note.id}`,
-      fingerprint: '',
-      retention: 'day',
-      submittedAtMs: Math.max(atMs, stateMachine.applied.time.unixMs),
-    },
-    body: { type: 'skipAhead', gap: note.gap, atMs },
-  }
-  // Every state machine knows the commands of a restore, besides those of its application.
-  const { results } = await stateMachine.apply([command as unknown as Command<Body>])
+  if (note === undefined) return false
+  const restored = { gap: note.gap, atMs: Date.now() }
+  const command = skipAheadCommand<Body>(note.id, restored, stateMachine.applied.time.unixMs)
+  const { results } = await stateMachine.apply([command])
   assert(results[0]?.outcome.ok === true, 'skipping ahead is never refused')
   await client.query('DELETE FROM replica.restored WHERE id = $1', [note.id])
+  return true
 }

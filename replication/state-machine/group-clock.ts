@@ -21,7 +21,10 @@ import { type ClockBody, clockCommand, type UpgradeBody, upgradeCommand } from '
 import { type GroupVersions, isUpgradeDue, stateVersion } from './versions.ts'
 
 export type GroupClockOptions = {
-  readonly log: ReplicatedLog<Command<ClockBody | UpgradeBody>, AppliedResult>
+  readonly log: Pick<
+    ReplicatedLog<Command<ClockBody | UpgradeBody>, AppliedResult>,
+    'submit' | 'barrier' | 'status'
+  >
   readonly self: MemberId
   readonly clock: Clock
   readonly intervalMs: number

@@ -5,7 +5,7 @@
  *              is harmless, and what an interrupted restore leaves behind disappears by itself.
  *   restore    puts all stored rows into their tables at once. Rows of an older version first go
  *              through the migrations since then. Then the application leaves a gap in its ids.
- *   skipAhead  only the last of these steps, for a database that PostgreSQL's tools have restored.
+ *   skipAhead  only the last of these steps, for data that other tools have put back.
  */
 import { DatabaseError, escapeIdentifier, escapeLiteral } from 'pg'
 import { z } from 'zod'
@@ -14,7 +14,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { isBug } from '../../platform/postgres/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { restartFeed } from '../feed/record.ts'
-import type { Application, Restored } from './application.ts'
+import type { Application, Command, Restored } from './application.ts'
 import { gapSchema } from './gap.ts'
 import { migrationsAfter, upgradeSql } from './migrations.ts'
 import { releasedVersions, stateVersion } from './versions.ts'
@@ -85,6 +85,25 @@ export function storedRowsId(backup: string, table: string, number: number): str
 /** Each attempt has its own: a refused one is not the answer to the next. */
 export function restoreId(backup: string, attempt: string): string {
   return `restored/${backup}/${attempt}`
+}
+
+/** Commands with the same `id` have one effect. */
+export function skipAheadCommand<Body extends AnyBody>(
+  id: string,
+  restored: Restored,
+  groupTimeMs: number,
+): Command<Body> {
+  const command: Command<SkipAheadBody> = {
+    request: {
+      requestId: `skipped/${id}`,
+      fingerprint: '',
+      retention: 'day',
+      submittedAtMs: Math.max(restored.atMs, groupTimeMs),
+    },
+    body: { type: 'skipAhead', ...restored },
+  }
+  // Every state machine knows the commands of a restore, besides those of its application.
+  return command as unknown as Command<Body>
 }
 
 const rowsPrefix = (backup: string, table: string): string => `restore/${backup}/${table}/`
