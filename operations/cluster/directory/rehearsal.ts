@@ -18,6 +18,7 @@ const version = 1
 /** A list of what is allowed, so that a new variable which names an address is left out, too. */
 const harmless: ReadonlySet<string> = new Set([
   'CATEGORY_NAMES',
+  'CLUSTER_SECRET_CHANGED',
   'COMMISSION_PERCENT',
   'CURRENCY',
   'CURRENCY_DECIMALS',

@@ -6,6 +6,7 @@ import { withoutCredentials } from '../../../platform/secrets/hide.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { type Cluster, givenTo } from '../cluster.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
+import { renewPlace } from '../directory/place.ts'
 import { checkOutsideDatabases } from '../preflight/outside-databases.ts'
 import type { PlannedProcess } from '../plan.ts'
 import { digestIfKnown } from '../secrets/digest.ts'
@@ -91,6 +92,7 @@ export async function runUntilStopped(options: RunOptions): Promise<number> {
   for (const { found, advice } of await checkOutsideDatabases(options.directory)) {
     say(`Warning: ${found}; ${advice}`)
   }
+  renewPlace(options.directory)
   const supervisor = new Supervisor(options)
   try {
     supervisor.start(plans, options.deferred)
