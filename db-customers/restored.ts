@@ -4,6 +4,7 @@ import { restoreMails } from '../replication/mail/rows.ts'
 import type { Restored } from '../replication/state-machine/application.ts'
 import { nextNumber } from '../replication/state-machine/counters.ts'
 import { isGroupAt } from '../replication/state-machine/state-tables.ts'
+import { noteRestoreTime } from './purchases/lineage.ts'
 import { purchases } from './purchases/tables.ts'
 
 /** All its counters. The other ids are random, or derived from idempotency keys. */
@@ -36,6 +37,7 @@ const endLinksSql = 'UPDATE state.emails SET revision = revision + $1'
 export async function restored(tables: TableSession, { gap, atMs }: Restored): Promise<void> {
   await tables.execute(reviewsSql, [atMs + REVIEWS_WAIT_MS], [purchases])
   for (const name of numbers) await nextNumber(name, tables, gap)
+  await noteRestoreTime(atMs, tables)
   if (!(await isGroupAt(13, tables))) return
   for (const sql of sinceBackupSql) await tables.execute(sql)
   await tables.execute(endLinksSql, [gap])

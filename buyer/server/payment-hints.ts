@@ -5,8 +5,11 @@
 import type { Express } from 'express'
 import { AppError } from '../../common/errors.ts'
 import { parsePurchaseId } from '../../common/ids.ts'
-import type { StripeSettings } from '../../integrations/stripe/config.ts'
-import { readWebhook, SIGNATURE_HEADER } from '../../integrations/stripe/webhook.ts'
+import {
+  readWebhook,
+  SIGNATURE_HEADER,
+  type WebhookSettings,
+} from '../../integrations/stripe/webhook.ts'
 import type { HttpAppOptions } from '../../platform/http/app.ts'
 import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.ts'
 import { PAID_PARAMETER } from '../purchase/hosted/actions.ts'
@@ -26,7 +29,7 @@ type Routes = Required<Pick<HttpAppOptions, 'bodiesAt' | 'bodyLimitBytesAt'>> & 
 /** Adds them to the other routes that are not part of the API. */
 export function withPaymentHints(
   others: Routes,
-  settings: StripeSettings,
+  settings: WebhookSettings,
   watch: Pick<PaymentWatch, 'hint'>,
 ): Routes {
   return {
@@ -41,7 +44,7 @@ export function withPaymentHints(
   }
 }
 
-function serveWebhook(app: Express, settings: StripeSettings, watch: Pick<PaymentWatch, 'hint'>) {
+function serveWebhook(app: Express, settings: WebhookSettings, watch: Pick<PaymentWatch, 'hint'>) {
   app.post(WEBHOOK_PATH, async (request, response) => {
     const webhook = { body: request.body ?? '', signature: request.get(SIGNATURE_HEADER) }
     const { reference = '', checkoutId } = (await readWebhook(webhook, settings)) ?? {}

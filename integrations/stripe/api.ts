@@ -6,9 +6,14 @@ import { AppError, messageOf } from '../../common/errors.ts'
 import { pagesFrom } from '../../common/pages.ts'
 import { inSpan } from '../../platform/observability/traces.ts'
 import type { StripeSettings } from './config.ts'
+import type { Lineage } from './lineage.ts'
 import { openTransport, sdkClientOf, type Transport } from './transport.ts'
 
+export type ReadLineage = (deadline?: Deadline) => Promise<Lineage | undefined>
+
 export type StripeOptions = StripeSettings & {
+  /** Missing if no marketplace runs, as for `./agora stripe check`. */
+  readonly readLineage?: ReadLineage
   /** For one request. */
   readonly timeoutMs: number
   /** Default: HTTP to `apiUrl`. */
@@ -22,6 +27,8 @@ export type StripeOptions = StripeSettings & {
 /** Stripe, for the time of one operation. */
 export type Api = {
   readonly settings: StripeSettings
+  /** Only from `withLineage`. */
+  readonly lineage?: Lineage | undefined
   nowUnixMs(): number
   /** `send` makes one request, and must pass `limits` on. Rejects with an AppError. */
   call<Answer>(name: string, send: Send<Answer>): Promise<Answer>
@@ -78,7 +85,12 @@ export function loadSdk(): Promise<typeof Stripe> {
   return loading
 }
 
-export type Connection = { until(deadline: Deadline | undefined): Api; close(): void }
+export type Connection = {
+  until(deadline: Deadline | undefined): Api
+  /** Like `until`, for what must know whose a payment is. */
+  withLineage(deadline: Deadline | undefined): Promise<Api>
+  close(): void
+}
 
 /** `pausesMs`: after an indefinite error, a request is repeated once for each. */
 export function connect(options: StripeOptions, pausesMs: readonly number[] = []): Connection {
@@ -136,14 +148,20 @@ export function connect(options: StripeOptions, pausesMs: readonly number[] = []
     return await attempt(name, send, deadline)
   }
 
+  const until: Connection['until'] = (deadline) => ({
+    settings: options,
+    nowUnixMs,
+    call: (name, send) =>
+      inSpan({ name: `stripe ${name}`, kind: 'client' }, deadline, () =>
+        repeated(name, send, deadline),
+      ),
+  })
+
   return {
-    until: (deadline) => ({
-      settings: options,
-      nowUnixMs,
-      call: (name, send) =>
-        inSpan({ name: `stripe ${name}`, kind: 'client' }, deadline, () =>
-          repeated(name, send, deadline),
-        ),
+    until,
+    withLineage: async (deadline) => ({
+      ...until(deadline),
+      lineage: await options.readLineage?.(deadline),
     }),
     close() {
       isClosed = true

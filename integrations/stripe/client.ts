@@ -12,6 +12,7 @@ import { type Api, connect, isRefusal, type StripeOptions, unavailable } from '.
 import { type BouncedRefund, bounceEvent, followBounces } from './bounces.ts'
 import { Changes } from './changes.ts'
 import { disputeEvents, followDisputes, type SeenDispute } from './disputes.ts'
+import { marksOf, Replaced, refuseIfReplaced } from './lineage.ts'
 import { keys } from './metadata.ts'
 import { giveAllBack, refund } from './refunds.ts'
 import {
@@ -83,26 +84,54 @@ export type HostedPaymentClient = {
 }
 
 export function createStripeClient(options: StripeOptions): HostedPaymentClient {
-  const { until, close } = connect(options)
+  const { until, withLineage, close } = connect(options)
+  const guard = guardOf(options)
   const changes = new Changes([...disputeEvents, bounceEvent])
   const [listDisputes, listBounces] = [followDisputes(changes), followBounces()]
   return {
     amountProblem: (total, parts) => amountProblem(total, parts, options),
-    openCheckout: (request, deadline) => open(until(deadline), request),
+    async openCheckout(request, deadline) {
+      const api = await withLineage(deadline)
+      await guard(api, OPENING_TRUSTS_MS)
+      return await open(api, request)
+    },
     getPayment: async (checkout, deadline) =>
       resultOf(await readSession(until(deadline), checkout), options),
     capturePayment: (request, deadline) => capture(until(deadline), request, request.amount),
-    voidPayment: (checkout, deadline) => reverse(until(deadline), checkout),
+    voidPayment: (checkout, deadline) =>
+      reverse(until(deadline), checkout, async () => await guard(await withLineage(deadline))),
     async refundPayment({ reference, paymentReference, checkoutId, amount: money }, deadline) {
       const api = until(deadline)
       const intent = intentOf(await readSession(api, { reference: paymentReference, checkoutId }))
       const amount = toStripe(money, options)
       if (intent?.status !== 'succeeded' || amount === undefined) return 'DECLINED'
+      await guard(await withLineage(deadline))
       return await refund(api, intent, { reference, amount })
     },
     listDisputes: (deadline) => listDisputes(until(deadline)),
     listBounces: (told, deadline) => listBounces(until(deadline), changes.latest, told),
     close,
+  }
+}
+
+/** A new page harms no earlier payment, so a busy shop need not look before each one. */
+const OPENING_TRUSTS_MS = 60_000
+
+/** The returned function rejects if a restore has taken over. It trusts a look for `trustsMs`. */
+function guardOf({ onOutcome }: StripeOptions): (api: Api, trustsMs?: number) => Promise<void> {
+  let passedAtMs = -Infinity
+  return async (api, trustsMs = 0) => {
+    const nowMs = performance.now()
+    if (api.lineage === undefined || nowMs - passedAtMs < trustsMs) return
+    try {
+      await refuseIfReplaced(api)
+    } catch (error) {
+      passedAtMs = -Infinity
+      // So `./agora status` shows it.
+      if (error instanceof Replaced) onOutcome?.('ownership', error)
+      throw error
+    }
+    passedAtMs = nowMs
   }
 }
 
@@ -112,7 +141,11 @@ const DESCRIPTION_MAX = 250
 
 function sessionParams(api: Api, request: CheckoutRequest): Stripe.Checkout.SessionCreateParams {
   const { reference, amount, description, limitSeconds } = request
-  const metadata = { [keys.marketplace]: api.settings.marketplace, [keys.purchase]: reference }
+  const metadata = {
+    [keys.marketplace]: api.settings.marketplace,
+    [keys.purchase]: reference,
+    ...marksOf(api.lineage),
+  }
   const seconds = Math.min(
     Math.max(limitSeconds, life.minSeconds) + life.marginSeconds,
     life.maxSeconds - life.marginSeconds,
@@ -191,7 +224,11 @@ async function capture(api: Api, checkout: Checkout, money: Money): Promise<Host
 const STATES = 4
 
 /** If the buyer or a capture is faster, Stripe refuses a step. The next look finds the new state. */
-async function reverse(api: Api, checkout: Checkout): Promise<HostedResult> {
+async function reverse(
+  api: Api,
+  checkout: Checkout,
+  beforeChange: () => Promise<void>,
+): Promise<HostedResult> {
   let refusal = 'the bank has not answered yet'
   for (let look = 0; look < STATES; look += 1) {
     const session = await readSession(api, checkout)
@@ -199,6 +236,7 @@ async function reverse(api: Api, checkout: Checkout): Promise<HostedResult> {
     if (session === undefined) return { status: 'UNKNOWN' }
     if (status === 'VOIDED') return { status }
     if (status === 'UNPAID' && session.status !== 'open') break
+    if (look === 0) await beforeChange()
     try {
       await takeBack(api, session)
     } catch (error) {

@@ -12,6 +12,9 @@ export const keys = {
   marketplace: 'agora_marketplace',
   /** On both: the purchase's id. */
   purchase: 'agora_purchase',
+  /** On both: see lineage.ts. A restore also writes them on the newest PaymentIntent. */
+  founded: 'agora_founded',
+  restored: 'agora_restored',
   /** On a PaymentIntent that was voided after its capture: `refunded` or `disputed`. */
   voided: 'agora_voided',
   /** On a Refund: the id of our refund, or VOID_REFERENCE. */
@@ -31,9 +34,9 @@ export const VOID_REFERENCE = 'void'
 export const digest = (text: string): string =>
   createHash('sha256').update(text).digest('hex').slice(0, 24)
 
-type Marked = { readonly metadata?: Stripe.Metadata | null }
+export type Marked = { readonly metadata?: Stripe.Metadata | null }
 
-/** Undefined: it belongs to another marketplace, or to other software. */
+/** Undefined: it has another STRIPE_MARKETPLACE, or belongs to other software. */
 export function purchaseOf({ metadata }: Marked, settings: StripeSettings): string | undefined {
   return metadata?.[keys.marketplace] === settings.marketplace ? metadata[keys.purchase] : undefined
 }

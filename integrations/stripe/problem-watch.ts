@@ -43,7 +43,7 @@ const FEW = 10
 const REST_PER_PAGE_MS = 60_000
 
 export class ProblemWatch {
-  readonly #until: Connection['until']
+  readonly #connection: Connection
   readonly #looksBackMs: number
   readonly #changes = new Changes([...disputeEvents, ...refundEvents])
   #disputes: StripeProblem[] | undefined
@@ -59,24 +59,30 @@ export class ProblemWatch {
   #looking: Promise<void> | undefined
   #reading: Promise<void> | undefined
 
-  constructor(until: Connection['until'], looksBackMs: number) {
-    this.#until = until
+  constructor(connection: Connection, looksBackMs: number) {
+    this.#connection = connection
     this.#looksBackMs = looksBackMs
   }
 
   /** Brings the disputes up to date, and notes which refunds to read. Rejects with an AppError. */
   look(deadline?: Deadline): Promise<void> {
-    this.#looking ??= this.#look(this.#until(deadline)).finally(() => {
-      this.#looking = undefined
-    })
+    this.#looking ??= this.#connection
+      .withLineage(deadline)
+      .then((api) => this.#look(api))
+      .finally(() => {
+        this.#looking = undefined
+      })
     return this.#looking
   }
 
   /** Call it after `look`. It takes as long as it needs. Rejects with an AppError. */
   readRefunds(): Promise<void> {
-    this.#reading ??= this.#readRefunds(this.#until(undefined)).finally(() => {
-      this.#reading = undefined
-    })
+    this.#reading ??= this.#connection
+      .withLineage(undefined)
+      .then((api) => this.#readRefunds(api))
+      .finally(() => {
+        this.#reading = undefined
+      })
     return this.#reading
   }
 
@@ -89,7 +95,7 @@ export class ProblemWatch {
 
   /** It asks nothing of Stripe. */
   seen(): SeenProblems {
-    const sinceUnixMs = this.#sinceUnixMs(this.#until(undefined))
+    const sinceUnixMs = this.#sinceUnixMs(this.#connection.until(undefined))
     const all = [this.#disputes ?? [], ...this.#refundProblems().values()].flat()
     const isBehind = this.#needsScan || this.#scan !== undefined || this.#changed.size > 0
     return {

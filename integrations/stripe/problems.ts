@@ -8,6 +8,7 @@ import { formatMoney, type Money } from '../../common/money.ts'
 import { fromStripe } from './amounts.ts'
 import { type Api, createdSince, everyOf, unlessMissing } from './api.ts'
 import { disputesSince, stateOfDispute } from './disputes.ts'
+import { isOfOthers } from './lineage.ts'
 import { keys, note, purchaseOf, referenceOf, VOID_REFERENCE } from './metadata.ts'
 import { createRefund, hasFailed, refundsOf } from './refunds.ts'
 import { expanded } from './sessions.ts'
@@ -44,7 +45,7 @@ type Paid = { readonly intent: Stripe.PaymentIntent; readonly purchaseId: string
 function paidOf(api: Api, subject: Subject): Paid | undefined {
   const intent = expanded(subject.payment_intent)
   // Stripe may show a released hold as a refund.
-  if (intent?.status !== 'succeeded') return undefined
+  if (intent?.status !== 'succeeded' || isOfOthers(intent, api.lineage)) return undefined
   const purchaseId = purchaseOf(intent, api.settings)
   return purchaseId === undefined ? undefined : { intent, purchaseId }
 }

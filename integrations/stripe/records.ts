@@ -5,6 +5,7 @@ import { fromStripe } from './amounts.ts'
 import { type Api, connect, pageAfter, type StripeOptions } from './api.ts'
 import { type BouncedRefund, findBounce } from './bounces.ts'
 import { listDisputes, type SeenDispute } from './disputes.ts'
+import { isOfOthers, isSurelyOurs, refuseIfReplaced, takeOver } from './lineage.ts'
 import { purchaseOf, VOID_REFERENCE } from './metadata.ts'
 import { ProblemWatch } from './problem-watch.ts'
 import { dismiss, findProblems, payAgain, type StripeProblem } from './problems.ts'
@@ -22,6 +23,8 @@ export type ListedPayment = Checkout & {
   /** It may still be paid. */
   readonly isOpen: boolean
   readonly payment: AuditedPayment | null
+  /** It is ours only if its purchase has it on record. */
+  readonly isInDoubt?: true
 }
 
 export type PaymentPage = {
@@ -54,6 +57,8 @@ export type StripeRecords = {
   findBounce(id: string, deadline?: Deadline): Promise<BouncedRefund | undefined>
   /** Those of the last year. Money is paid out after it, so it relies on no event. */
   listDisputes(deadline?: Deadline): Promise<SeenDispute[]>
+  /** After a restore: from now on, the original cancels and refunds nothing. */
+  takeOver(deadline?: Deadline): Promise<void>
   close(): void
 }
 
@@ -62,19 +67,26 @@ const pausesMs = [250, 1000, 2000, 4000]
 const withRefunds = 'payment_intent.latest_charge.refunds'
 
 export function openStripeRecords(options: StripeOptions): StripeRecords {
-  const { until, close } = connect(options, pausesMs)
+  const connection = connect(options, pausesMs)
+  const { until, withLineage, close } = connection
   return {
     async payment(checkout, deadline) {
       const api = until(deadline)
       return await audited(api, await readSession(api, checkout, withRefunds))
     },
-    page: (after, deadline) => readPage(until(deadline), after),
-    problems: (from, deadline) => findProblems(until(deadline), from?.sinceUnixMs),
-    watchProblems: (looksBackMs) => new ProblemWatch(until, looksBackMs),
-    payAgain: (id, deadline) => payAgain(until(deadline), id),
-    dismiss: (id, deadline) => dismiss(until(deadline), id),
+    page: async (after, deadline) => await readPage(await withLineage(deadline), after),
+    problems: async (from, deadline) =>
+      await findProblems(await withLineage(deadline), from?.sinceUnixMs),
+    watchProblems: (looksBackMs) => new ProblemWatch(connection, looksBackMs),
+    async payAgain(id, deadline) {
+      const api = await withLineage(deadline)
+      await refuseIfReplaced(api)
+      return await payAgain(api, id)
+    },
+    dismiss: async (id, deadline) => await dismiss(await withLineage(deadline), id),
     findBounce: (id, deadline) => findBounce(until(deadline), id),
     listDisputes: (deadline) => listDisputes(until(deadline)),
+    takeOver: async (deadline) => await takeOver(await withLineage(deadline)),
     close,
   }
 }
@@ -87,9 +99,10 @@ async function readPage(api: Api, after: string | undefined): Promise<PaymentPag
   const payments: ListedPayment[] = []
   for (const session of data) {
     const reference = purchaseOf(session, api.settings)
-    if (reference === undefined) continue
+    if (reference === undefined || isOfOthers(session, api.lineage)) continue
     const payment = await audited(api, session)
-    payments.push({ reference, checkoutId: session.id, isOpen: payment === null, payment })
+    const listed = { reference, checkoutId: session.id, isOpen: payment === null, payment }
+    payments.push(isSurelyOurs(session, api.lineage) ? listed : { ...listed, isInDoubt: true })
   }
   const next = has_more ? data.at(-1)?.id : undefined
   return { payments, ...(next !== undefined && { next }) }

@@ -4,8 +4,9 @@
  */
 import type Stripe from 'stripe'
 import { AppError } from '../../common/errors.ts'
-import { loadSdk } from './api.ts'
+import { loadSdk, type StripeOptions } from './api.ts'
 import type { StripeSettings } from './config.ts'
+import { isSurelyOurs } from './lineage.ts'
 import { purchaseOf } from './metadata.ts'
 
 export const SIGNATURE_HEADER = 'Stripe-Signature'
@@ -16,10 +17,12 @@ export type Webhook = {
   readonly signature: string | undefined
 }
 
+export type WebhookSettings = StripeSettings & Pick<StripeOptions, 'readLineage'>
+
 export type Hint = {
   /** The id of the purchase whose payment may have changed. */
   readonly reference: string
-  /** Only events about a Checkout Session have it. */
+  /** Only for a Checkout Session that is ours even if no purchase has it on record. */
   readonly checkoutId?: string
 }
 
@@ -29,7 +32,7 @@ const TOLERANCE_SECONDS = 300
 /** Undefined: it is about no payment of ours. Rejects with INVALID_ARGUMENT unless it is signed. */
 export async function readWebhook(
   { body, signature = '' }: Webhook,
-  settings: StripeSettings,
+  settings: WebhookSettings,
   nowUnixMs = Date.now(),
 ): Promise<Hint | undefined> {
   const secret = settings.webhookSecret
@@ -48,7 +51,9 @@ export async function readWebhook(
   if (object.object !== 'checkout.session' && object.object !== 'payment_intent') return undefined
   const reference = purchaseOf(object, settings)
   if (reference === undefined) return undefined
-  return { reference, ...(object.object === 'checkout.session' && { checkoutId: object.id }) }
+  const isOurPage =
+    object.object === 'checkout.session' && isSurelyOurs(object, await settings.readLineage?.())
+  return { reference, ...(isOurPage && { checkoutId: object.id }) }
 }
 
 const refused = (message: string): AppError => new AppError('INVALID_ARGUMENT', { message })
