@@ -4,6 +4,7 @@
  */
 import { createHmac } from 'node:crypto'
 import type Stripe from 'stripe'
+import type { Mode } from '../../common/ledger/modes.ts'
 import type { Currency } from '../../common/money.ts'
 import type { StripeSettings } from '../../integrations/stripe/config.ts'
 import { testCards } from '../../integrations/stripe/test-cards.ts'
@@ -21,6 +22,12 @@ export const credentials = {
   secretKey: 'sk_test_of_the_stand_in',
   webhookSecret: 'whsec_of_the_stand_in',
   marketplace: 'stand-in',
+}
+
+/** An account has a key for each mode. Neither sees the objects of the other. */
+export const secretKeys: Readonly<Record<Mode, string>> = {
+  test: credentials.secretKey,
+  live: 'sk_live_of_the_stand_in',
 }
 
 /** Nothing listens there: it is for a client with the account's `transport`. */
@@ -65,6 +72,8 @@ export type AccountOptions = {
   readonly nowUnixMs: () => number
   readonly seed: number
   readonly pageUrl?: string
+  /** Default: test. */
+  readonly mode?: Mode
   /** Called whenever there is a new webhook to take. */
   readonly onEvent?: () => void
 }
@@ -109,6 +118,7 @@ function answerOf(work: () => StripeResponse): StripeResponse {
 }
 
 export class StripeAccount {
+  readonly #mode: Mode
   readonly #payments: Payments
   readonly #onEvent: (() => void) | undefined
   readonly #kept = new Map<string, Kept>()
@@ -118,9 +128,10 @@ export class StripeAccount {
   /** Requests that met `error-before`. */
   readonly #unfinished: (() => unknown)[] = []
 
-  constructor({ nowUnixMs, seed, pageUrl = nowhere, onEvent }: AccountOptions) {
+  constructor({ nowUnixMs, seed, pageUrl = nowhere, mode = 'test', onEvent }: AccountOptions) {
     const emit = this.#emit.bind(this)
-    this.#payments = new Payments({ nowUnixMs, seed, pageUrl, emit })
+    this.#mode = mode
+    this.#payments = new Payments({ nowUnixMs, seed, pageUrl, mode, emit })
     this.#onEvent = onEvent
   }
 
@@ -137,7 +148,7 @@ export class StripeAccount {
     const fault = place < 0 ? undefined : this.#faults.splice(place, 1)[0]?.fault
     if (fault === 'lost-request') return undefined
     const key = headers.authorization?.replace('Bearer ', '')
-    if (key !== credentials.secretKey) {
+    if (key !== secretKeys[this.#mode]) {
       return failure(401, { type: 'invalid_request_error', message: `Invalid API Key: ${key}` })
     }
     for (const { pattern, error } of this.#refusals) {
@@ -169,7 +180,8 @@ export class StripeAccount {
 
   #emit(type: Stripe.Event.Type, object: StripeObject): void {
     const [id, created] = [this.#payments.newId('evt'), this.#payments.nowSeconds]
-    const event = { id, object: 'event', created, livemode: false, type, data: { object } } as const
+    const livemode = this.#mode === 'live'
+    const event = { id, object: 'event', created, livemode, type, data: { object } } as const
     this.#payments.events.push(structuredClone(event))
     this.#events.push(JSON.stringify(event, undefined, 2))
     this.#onEvent?.()

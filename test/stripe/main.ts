@@ -11,7 +11,7 @@ const program = new Command('stripe')
   .option('--webhook-url <url>', 'such as http://127.0.0.1:5020/webhooks/stripe (default: none)')
   .parse()
 
-const { url, variables } = await startStandIn(program.opts()).catch((error: unknown) =>
+const { url, variables, live } = await startStandIn(program.opts()).catch((error: unknown) =>
   program.error(`The stand-in cannot start: ${messageOf(error)}`),
 )
 const settings = Object.entries(variables).map(([name, value]) => `${name}=${value}`)
@@ -21,5 +21,7 @@ write(
 
   export ${settings.join(' \\\n    ')}
   ./agora up --seed
+
+To try going live, use STRIPE_SECRET_KEY=${live.variables.STRIPE_SECRET_KEY} later. No money moves.
 `,
 )

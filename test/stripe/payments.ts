@@ -1,6 +1,7 @@
 /** The life of payments at the stand-in: what buyers, banks, time and the API do to them. */
 import { createHash } from 'node:crypto'
 import type Stripe from 'stripe'
+import type { Mode } from '../../common/ledger/modes.ts'
 import { assert } from '../../common/assert.ts'
 import { pick, type Random, seededRandom } from '../../common/random.ts'
 import { testCards } from '../../integrations/stripe/test-cards.ts'
@@ -23,6 +24,8 @@ export type PaymentsOptions = {
   readonly seed: number
   /** The origin of the hosted page. */
   readonly pageUrl: string
+  /** Begins the ids of sessions. */
+  readonly mode: Mode
   readonly emit: (type: Stripe.Event.Type, object: StripeObject) => void
 }
 
@@ -95,7 +98,7 @@ export class Payments {
     if (seconds < sessionSeconds.min || seconds > sessionSeconds.max) {
       throw invalid('expires_at must be from 30 minutes to 24 hours after the creation.')
     }
-    const basics = this.#basics('cs_test', currency)
+    const basics = this.#basics(`cs_${this.#options.mode}`, currency)
     const session: Session = {
       ...basics,
       object: 'checkout.session',

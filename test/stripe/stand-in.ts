@@ -4,10 +4,11 @@ import { once } from 'node:events'
 import { createServer, type IncomingMessage } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
+import { type Mode, modeOfPayment } from '../../common/ledger/modes.ts'
 import type { StripeResponse } from '../../integrations/stripe/transport.ts'
 import { SIGNATURE_HEADER } from '../../integrations/stripe/webhook.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
-import { credentials, type SignedWebhook, StripeAccount } from './account.ts'
+import { credentials, secretKeys, type SignedWebhook, StripeAccount } from './account.ts'
 import { hostedPage } from './page.ts'
 
 export type StandIn = {
@@ -15,6 +16,8 @@ export type StandIn = {
   /** With these, a cluster pays here. */
   readonly variables: Readonly<Record<string, string>>
   readonly account: StripeAccount
+  /** The same for live mode, in which no money moves here either. */
+  readonly live: Pick<StandIn, 'variables' | 'account'>
   /** Each goes there once, as it arises. Undefined: they stay in `account.takeWebhooks()`. */
   sendWebhooksTo(url: string | undefined): void
   /** One after the other, by default to the last URL. Gives each status, or 0 without an answer. */
@@ -48,16 +51,29 @@ export async function startStandIn(options: StandInOptions = {}): Promise<StandI
     return statuses
   }
 
-  const account = new StripeAccount({
-    nowUnixMs: Date.now,
-    // After a restart, a cluster's old ids must not name new sessions.
-    seed: randomInt(2 ** 32),
-    pageUrl: url,
-    onEvent: () => queueMicrotask(() => webhookUrl && deliver(account.takeWebhooks())),
-  })
+  function inMode(mode: Mode): StandIn['live'] {
+    const account: StripeAccount = new StripeAccount({
+      nowUnixMs: Date.now,
+      // After a restart, a cluster's old ids must not name new sessions.
+      seed: randomInt(2 ** 32),
+      pageUrl: url,
+      mode,
+      onEvent: () => queueMicrotask(() => webhookUrl && deliver(account.takeWebhooks())),
+    })
+    const variables = {
+      PAYMENT_PROVIDER: 'stripe',
+      STRIPE_API_URL: url,
+      STRIPE_SECRET_KEY: secretKeys[mode],
+      STRIPE_WEBHOOK_SECRET: credentials.webhookSecret,
+      STRIPE_MARKETPLACE: credentials.marketplace,
+    }
+    return { account, variables }
+  }
+  const [test, live] = [inMode('test'), inMode('live')]
 
   server.on('request', async (request, response) => {
     const body = await text(request).catch(() => undefined)
+    const { account } = isLiveRequest(request) ? live : test
     const answer = body === undefined ? undefined : answerTo(account, request, body)
     if (answer === undefined) response.destroy()
     else response.writeHead(answer.status, answer.headers).end(answer.body)
@@ -65,14 +81,8 @@ export async function startStandIn(options: StandInOptions = {}): Promise<StandI
 
   return {
     url,
-    variables: {
-      PAYMENT_PROVIDER: 'stripe',
-      STRIPE_API_URL: url,
-      STRIPE_SECRET_KEY: credentials.secretKey,
-      STRIPE_WEBHOOK_SECRET: credentials.webhookSecret,
-      STRIPE_MARKETPLACE: credentials.marketplace,
-    },
-    account,
+    ...test,
+    live,
     sendWebhooksTo(next) {
       webhookUrl = next
       lastUrl = next ?? lastUrl
@@ -86,6 +96,12 @@ export async function startStandIn(options: StandInOptions = {}): Promise<StandI
       await closed
     },
   }
+}
+
+/** The key decides for the API, and the id of the session for its page. */
+function isLiveRequest({ url = '', headers }: IncomingMessage): boolean {
+  if (url.startsWith('/v1/')) return headers.authorization === `Bearer ${secretKeys.live}`
+  return modeOfPayment({ id: checkoutIdOf(url) }) === 'live'
 }
 
 function answerTo(

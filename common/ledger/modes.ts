@@ -1,0 +1,30 @@
+/** Whether money is real (docs/internals/decisions/0078). */
+
+/** `test`: the mock or a test key of Stripe. `live`: a live key. */
+export const modes = ['test', 'live'] as const
+export type Mode = (typeof modes)[number]
+
+/**
+ * What the books know about an order, an adjustment or a payout. Null: nobody has looked yet.
+ *
+ *   null ──▶ unclear ──▶ live
+ *     │         │         ▲
+ *     ├─────────┼─────────┘
+ *     └─────────┴──▶ test ──▶ set_aside
+ *
+ * `unclear`: the operator must decide. `set_aside`: it was a test, and has left the balance.
+ */
+export type RecordedMode = Mode | 'unclear' | 'set_aside'
+
+export const isTestMoney = (mode: RecordedMode | null | undefined): boolean =>
+  mode === 'test' || mode === 'set_aside'
+
+/**
+ * `checkout`: of a purchase. One without is paid at the mock. Undefined: it has no Checkout Session
+ * yet, or its id does not tell.
+ */
+export function modeOfPayment(
+  checkout: { readonly id: string } | null | undefined,
+): Mode | undefined {
+  return checkout ? modes.find((mode) => checkout.id.startsWith(`cs_${mode}_`)) : 'test'
+}
