@@ -62,8 +62,11 @@ export function createProductsClient(options: GroupClientOptions): ProductsClien
   return createGroupClient(productsDefinition(), { ...options, group: 'products' })
 }
 
-/** Which requests wait for the group's upgrade. None has anything that the latest release lacks. */
-const since: Since<ProductsDefinition> = {}
+/** Which requests wait for the group's upgrade. */
+const since: Since<ProductsDefinition> = {
+  ListUnsortedMoney: () => 25,
+  GetSetAside: () => 25,
+}
 
 export function productsDefinition(): ProductsDefinition {
   return withSince(

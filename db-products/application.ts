@@ -9,6 +9,7 @@ import { type ProductsCommand, services } from './calls.ts'
 import { pausePartners } from './consortium/roster.ts'
 import { productsFeed } from './feed.ts'
 import { restoreOrders } from './fulfilment/cancel.ts'
+import { setTestOrdersAside } from './fulfilment/going-live.ts'
 import { routeDueOrders } from './fulfilment/parts.ts'
 import { remindAnew, remindSellers } from './fulfilment/reminders.ts'
 import { restoreStores } from './fulfilment/restored.ts'
@@ -54,6 +55,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await keepCounterInMemory(tables)
       await notifyMoreTills(tables)
       const left = [
+        await setTestOrdersAside(tables),
         await routeDueOrders(tables, groupTimeMs),
         await reviewMoreSellers(tables),
         await markMoreItems(tables),

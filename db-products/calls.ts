@@ -22,6 +22,7 @@ import { editCalls } from './editing/edit.ts'
 import { orderCalls } from './fulfilment/calls.ts'
 import { correctionCalls } from './fulfilment/corrections.ts'
 import { endingCalls } from './fulfilment/endings.ts'
+import { goingLiveCalls } from './fulfilment/going-live.ts'
 import { balanceQueries } from './ledger/balances.ts'
 import { partnerPaymentCalls } from './ledger/partners.ts'
 import { payeeCalls } from './ledger/payees.ts'
@@ -95,6 +96,7 @@ export const productsCalls = {
   ...payeeCalls,
   ...payoutCalls,
   ...runQueries,
+  ...goingLiveCalls,
   ...partnerPaymentCalls,
   ...mailCalls,
   ...deletionCalls,

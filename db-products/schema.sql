@@ -209,8 +209,11 @@ CREATE TABLE IF NOT EXISTS state.seller_orders (
   disputes        jsonb,
   ready_at_ms     bigint,
   reminded_at_ms  bigint,
-  repayments      jsonb
+  repayments      jsonb,
+  mode            text COLLATE "C"
 );
+CREATE INDEX IF NOT EXISTS seller_orders_not_live ON state.seller_orders (mode, seller_id, id)
+  WHERE mode IS NULL OR mode <> 'live';
 CREATE INDEX IF NOT EXISTS seller_orders_by_seller
   ON state.seller_orders (seller_id, placed_at_ms, id);
 CREATE INDEX IF NOT EXISTS seller_orders_by_buyer
@@ -436,6 +439,7 @@ CREATE TABLE IF NOT EXISTS state.trades (
   is_due      boolean NOT NULL,
   evidence    jsonb NOT NULL,
   parcels     jsonb,
+  mode        text COLLATE "C",
   PRIMARY KEY (partner, side, purchase_id)
 );
 CREATE INDEX IF NOT EXISTS trades_by_purchase ON state.trades (purchase_id);
@@ -462,8 +466,11 @@ CREATE TABLE IF NOT EXISTS state.ledger (
   reference text COLLATE "C" NOT NULL,
   note      text COLLATE "C" NOT NULL,
   change    jsonb NOT NULL,
-  totals    jsonb NOT NULL
+  totals    jsonb NOT NULL,
+  mode      text COLLATE "C"
 );
+CREATE INDEX IF NOT EXISTS ledger_not_live ON state.ledger (mode, id)
+  WHERE kind IN ('adjustment', 'payout') AND (mode IS NULL OR mode <> 'live');
 CREATE INDEX IF NOT EXISTS ledger_by_seller ON state.ledger (seller_id, at_ms, id);
 
 CREATE TABLE IF NOT EXISTS state.balances (

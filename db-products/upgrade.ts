@@ -208,4 +208,12 @@ export const migrations: readonly Migration[] = [
     // Items remember what their latest count has changed.
     sql: 'ALTER TABLE state.items ADD COLUMN counted jsonb',
   },
+  {
+    to: 25,
+    // Orders, trades, adjustments and payouts know whether their money is real.
+    sql: `
+      ALTER TABLE IF EXISTS state.seller_orders ADD COLUMN mode text COLLATE "C";
+      ALTER TABLE IF EXISTS state.trades ADD COLUMN mode text COLLATE "C";
+      ALTER TABLE IF EXISTS state.ledger ADD COLUMN mode text COLLATE "C"`,
+  },
 ]

@@ -8,6 +8,7 @@
  */
 import { z } from 'zod'
 import { AppError, isRetryable } from '../../common/errors.ts'
+import { modeOfPayment } from '../../common/ledger/modes.ts'
 import { formatMoney } from '../../common/money.ts'
 import type { Delivery } from '../../common/orders/shipping.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
@@ -56,8 +57,13 @@ export function reservations(
     )
   const settle =
     (step: 'confirm' | 'release'): Reservations['confirm'] =>
-    async ({ id: purchaseId, lines }, deadline) => {
-      const request = { context: idempotentStep(step, purchaseId), purchaseId }
+    async ({ id: purchaseId, lines, checkout }, deadline) => {
+      const mode = step === 'confirm' ? modeOfPayment(checkout) : undefined
+      const request = {
+        context: idempotentStep(step, purchaseId),
+        purchaseId,
+        ...(mode && { mode }),
+      }
       await atEach(lines, async (group) => {
         const settled = await silence.watch(group, group[step](request, { deadline }))
         const outcome = step === 'confirm' ? 'sold' : 'released'

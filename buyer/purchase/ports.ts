@@ -251,7 +251,7 @@ export type Reservations = {
    * and others were asked, the error has `details.othersMayHold`.
    */
   reserve(request: ReserveRequest, deadline: Deadline): Promise<Reserved>
-  confirm(purchase: Holding, deadline: Deadline): Promise<void>
+  confirm(purchase: Holding & Pick<Purchase, 'checkout'>, deadline: Deadline): Promise<void>
   /** If nothing is reserved yet, a later `reserve` is refused. */
   release(purchase: Holding, deadline: Deadline): Promise<void>
   countRefund(refund: Refund, deadline: Deadline): Promise<void>

@@ -15,6 +15,7 @@
  * | counter        | a till sells, or takes back                      | store/number of report |
  * | on_account     | a business gets an order through a portal        | the reservation        |
  * | earlier_refund | a sale from before the ledger is refunded        | the purchase           |
+ * | set_aside      | test money leaves a live marketplace's balances  | the receipt, if any    |
  */
 export const entryKinds = [
   'sale',
@@ -29,6 +30,7 @@ export const entryKinds = [
   'counter',
   'on_account',
   'earlier_refund',
+  'set_aside',
 ] as const
 
 export type EntryKind = (typeof entryKinds)[number]

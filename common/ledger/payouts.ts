@@ -4,6 +4,8 @@
  *   open ──▶ paid ──▶ bounced
  *     ├──────────────────▲
  *     └──▶ cancelled
+ *
+ * Going live can also cancel a payout that was marked as paid, if it was only a test.
  */
 export const payoutStates = ['open', 'paid', 'bounced', 'cancelled'] as const
 export type PayoutState = (typeof payoutStates)[number]

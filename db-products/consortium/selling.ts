@@ -8,6 +8,7 @@ import { assert } from '../../common/assert.ts'
 import { type Outcome, succeed } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { itemId as idOf, parseItemId } from '../../common/ids.ts'
+import { modes } from '../../common/ledger/modes.ts'
 import { unitsIn } from '../../common/money.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
 import {
@@ -18,6 +19,7 @@ import {
 } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command } from '../declare.ts'
 import { areManyLines } from '../fields.ts'
 import { asOffered } from '../items/hidden.ts'
@@ -25,6 +27,7 @@ import { olderOfferOf } from '../items/older-offer.ts'
 import { findItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { estimateItems } from '../items/weights.ts'
+import { modesSinceVersion } from '../ledger/live.ts'
 import { reserveDelivery } from '../reservations/delivery.ts'
 import {
   confirm,
@@ -64,6 +67,7 @@ const holdRequest = ofTrade.extend({
   unitsMax: count,
   followsOrders: z.boolean().optional(),
   delivery: tradeShapes.delivery.optional(),
+  mode: z.enum(modes).optional(),
 })
 
 const settlement = ofTrade.extend({
@@ -159,7 +163,8 @@ async function holdUnits(
     return { itemId: idOf(category, serial), quantity, price, cancelled: 0 }
   })
   const parcels = command.followsOrders ? parcelsOf(goods, delivery) : null
-  const trade = { ...newTrade(key, { month, state: 'held', lines }), parcels }
+  const mode = command.mode && (await isGroupAt(modesSinceVersion, tables)) ? command.mode : null
+  const trade = { ...newTrade(key, { month, state: 'held', lines }), parcels, mode }
   return succeed(putTrade(trade, tables, evidence))
 }
 
@@ -261,7 +266,11 @@ async function end(
   await nextNumber(heldBy(trade.partner), tables, -unitsIn(trade.lines))
   const purchaseId = reservationIdOf(trade.partner, trade.purchase_id)
   const settled = await (outcome === 'sold'
-    ? confirm({ purchaseId, makesOrders, terms }, tables, groupTimeMs)
+    ? confirm(
+        { purchaseId, makesOrders, terms, mode: trade.mode ?? undefined },
+        tables,
+        groupTimeMs,
+      )
     : release({ purchaseId }, tables, groupTimeMs))
   assert(settled.ok, 'a trade that is held has a reservation that is held')
 }

@@ -18,7 +18,7 @@ import {
 import { openOf } from '../orders/units.ts'
 import { updateStore } from '../stores/shelves.ts'
 import { noteCancellation, putOrder } from './changes.ts'
-import { freeUnits } from './units.ts'
+import { type Fate, freeUnits } from './units.ts'
 
 type Cancelling = CancelRequest & {
   readonly by: 'buyer' | 'seller'
@@ -104,6 +104,24 @@ export async function askOwner(
     reason,
   }
   return await putOrder({ ...updated, sharing: { ...copy.sharing, wish } }, tables)
+}
+
+/** Cancels all open units, or asks the owner of a copy to. */
+export async function cancelForMarketplace(
+  order: SellerOrderRow,
+  { reason, fate }: { readonly reason: string; readonly fate: Fate },
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const { origin, sharing } = order
+  const lines = openOf(order)
+  if (lines.length === 0 || (origin && !sharing)) return order
+  if (sharing?.side === 'buying') {
+    const unasked = minus(lines, order.cancel_request?.lines ?? [])
+    return await askOwner({ ...order, sharing }, { lines: unasked, reason }, tables)
+  }
+  await freeUnits(await withParts(order, tables), { units: lines, why: 'refunded', fate }, tables)
+  const isRestocked = fate === 'restock'
+  return await noteCancellation(order, { lines, by: 'marketplace', reason, isRestocked }, tables)
 }
 
 /** For an order of which a store has just given up a part. That is how a till agrees. */

@@ -3,7 +3,11 @@ import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { addAmounts, allOf, amountNames, type SomeAmounts } from '../../common/ledger/entries.ts'
-import { cutPage, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import {
+  cutPage,
+  type ReadSource,
+  selectRows,
+} from '../../platform/postgres/tables/committed-rows.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
@@ -20,6 +24,7 @@ import type {
 } from '../gen/index.ts'
 import type { ProductGroup } from '../route.ts'
 import { findPayee } from './book.ts'
+import { isLive, unclearSellersSql } from './live.ts'
 import { balancesAfterSql, obstacleOf } from './payouts.ts'
 import { legalMessage } from './receipts.ts'
 import { lockCounter } from './restored.ts'
@@ -42,7 +47,7 @@ const entriesSql = (order: 'ASC' | 'DESC'): string => `
 
 const sumOf = (name: string): string => `coalesce(sum((totals ->> '${name}')::numeric), 0)`
 
-/** The filter repeats obstacleOf(). */
+/** The filter repeats obstacleOf(). $2: the sellers with unclear money. */
 const sumsSql = `
   SELECT jsonb_build_object(${amountNames.map((name) => `'${name}', ${sumOf(name)}`)}) AS sellers,
     coalesce(sum(available) FILTER (WHERE is_payable), 0)::float8 AS payable,
@@ -53,7 +58,8 @@ const sumsSql = `
   CROSS JOIN LATERAL (SELECT (totals ->> 'available')::numeric AS available) AS amount
   CROSS JOIN LATERAL (
     SELECT available > 0 AND bank IS NOT NULL AND NOT has_bounced AND NOT is_withheld
-      AND coalesce(waits_until_ms, 0) <= $1 AND state IS DISTINCT FROM 'suspended' AS is_payable
+      AND coalesce(waits_until_ms, 0) <= $1 AND state IS DISTINCT FROM 'suspended'
+      AND seller_id <> ALL ($2::bigint[]) AS is_payable
   ) AS run
   WHERE seller_id > ${HOUSE_SELLER}`
 
@@ -119,7 +125,11 @@ export const balanceQueries = {
       const found = await selectRows<BalanceRow>(source.pool, 'balances', balancesAfterSql, values)
       const page = found.slice(0, limit)
       const listed: Balance__Output[] = []
-      for (const row of page) listed.push(await balanceMessage(row, context, rowsIn(source)))
+      const unclear = new Set(await unclearSellers(source))
+      for (const row of page) {
+        const balance = await balanceMessage(row, context, rowsIn(source))
+        listed.push(unclear.has(row.seller_id) ? { ...balance, isUnclear: true } : balance)
+      }
       return { balances: listed, hasMore: found.length > limit }
     },
   }),
@@ -129,7 +139,8 @@ export const balanceQueries = {
     route: addUpSums,
     shape: z.object({}),
     async answer(_, source, { terms, groupTimeMs }) {
-      const [sums] = await selectRows<Sums>(source.pool, 'ledger sums', sumsSql, [groupTimeMs()])
+      const values = [groupTimeMs(), await unclearSellers(source)]
+      const [sums] = await selectRows<Sums>(source.pool, 'ledger sums', sumsSql, values)
       const house = await rowsIn(source).get(balances, { seller_id: HOUSE_SELLER })
       const lock = await rowsIn(source).get(counters, { name: lockCounter })
       return {
@@ -137,9 +148,16 @@ export const balanceQueries = {
         ...terms,
         house: allOf(house?.totals),
         isLocked: lock?.value === 1,
+        isLive: await isLive(rowsIn(source)),
       }
     },
   }),
+}
+
+async function unclearSellers(source: ReadSource): Promise<number[]> {
+  if (!(await isLive(rowsIn(source)))) return []
+  const found = await selectRows<BalanceRow>(source.pool, 'unclear sellers', unclearSellersSql, [])
+  return found.map(({ seller_id }) => seller_id)
 }
 
 async function balanceMessage(
@@ -196,5 +214,6 @@ function plus(sum: LedgerSums__Output, one: LedgerSums__Output): LedgerSums__Out
     payable: sum.payable + one.payable,
     payableSellers: sum.payableSellers + one.payableSellers,
     isLocked: sum.isLocked || one.isLocked,
+    isLive: sum.isLive || one.isLive,
   }
 }

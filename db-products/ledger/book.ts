@@ -7,6 +7,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { groupTimeTable, isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { type PayeeRow, payees } from '../sellers/tables.ts'
+import { isLive } from './live.ts'
 import { balances, entries, type EntryRow, ledgerSinceVersion } from './tables.ts'
 
 export const entryCounter = 'ledger_entry'
@@ -25,7 +26,10 @@ export async function book(entry: NewEntry, tables: TableSession): Promise<Entry
   // Readers order entries by time, so it must not run backwards, not even after a restore.
   const at_ms = Math.max(nowMs, before?.at_ms ?? 0)
   const id = await nextNumber(entryCounter, tables)
-  const row = { order_id: null, reference: '', note: '', ...entry, id, at_ms, change, totals }
+  const hasMode = entry.kind === 'adjustment' || entry.kind === 'payout'
+  const mode = hasMode && (await isLive(tables)) ? ('live' as const) : null
+  const unset = { order_id: null, reference: '', note: '' }
+  const row = { ...unset, ...entry, id, at_ms, change, totals, mode }
   tables.put(entries, row)
   tables.put(balances, { seller_id, at_ms, totals })
   return row

@@ -81,7 +81,7 @@ export async function bookChanges(
 ): Promise<void> {
   const before =
     seller_id === null ? undefined : await tables.get(orderBooks, { order_id: rest.id })
-  if (seller_id === null || before === undefined) return
+  if (seller_id === null || before === undefined || rest.mode === 'set_aside') return
   const order = { ...rest, seller_id }
   const shipments = order.shipments.length
   await beginHoldingTimes(order, before, tables)

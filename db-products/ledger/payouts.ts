@@ -29,9 +29,19 @@ import { stateOfSeller } from '../items/hidden.ts'
 import { type PayeeRow, payees, standings } from '../sellers/tables.ts'
 import { book, findPayee } from './book.ts'
 import { noteFetch, refuseIfFetched } from './fetches.ts'
+import { doubtfulSellersSql, isLive } from './live.ts'
 import { changedReply } from './payees.ts'
 import { lockCounter, seriesCounter } from './restored.ts'
-import { type BalanceRow, balances, type PayoutRow, payouts, type RunRow, runs } from './tables.ts'
+import {
+  type BalanceRow,
+  balances,
+  entries,
+  type EntryRow,
+  type PayoutRow,
+  payouts,
+  type RunRow,
+  runs,
+} from './tables.ts'
 
 export const runId = z.string().regex(runIdPattern)
 const ofPayout = z.object({ runId, sellerId: field.accountId })
@@ -160,7 +170,9 @@ async function advanceRun(
   await tables.prefetch(payees, next)
   await tables.prefetch(standings, next)
   await tables.prefetch(balances, next)
+  const doubtful = await doubtfulAmong(next, tables)
   for (const { seller_id, totals } of next) {
+    if (doubtful.has(seller_id)) continue
     const amount = Math.min(totals.available ?? 0, AMOUNT_MAX)
     const payee = await findPayee(seller_id, tables)
     if (amount < run.minimum || (await obstacleOf(payee, tables, groupTimeMs))) continue
@@ -169,6 +181,13 @@ async function advanceRun(
   const after_seller_id = next[SELLERS_AT_ONCE - 1]?.seller_id ?? null
   tables.put(runs, { ...run, after_seller_id })
   return succeed({ isComplete: after_seller_id === null })
+}
+
+/** Those whose real money may be mixed with test money. Before going live, all of it is a test. */
+async function doubtfulAmong(some: BalanceRow[], tables: TableSession): Promise<Set<number>> {
+  if (!(await isLive(tables))) return new Set()
+  const { rows } = await tables.select(doubtfulSellersSql, [some.map((one) => one.seller_id)])
+  return new Set((rows as Pick<BalanceRow, 'seller_id'>[]).map((one) => one.seller_id))
 }
 
 const latestRun = 'latest run'
@@ -233,6 +252,17 @@ async function mark(
   return payout
 }
 
+/** It is marked as paid, but no bank has moved this money. So that goes back into the balance. */
+export async function takeBackTestPayout(
+  payout: PayoutRow,
+  tables: TableSession,
+  atMs: number,
+): Promise<void> {
+  if (payout.state !== 'paid') return
+  const note = 'This payout was a test. No money was sent.'
+  await mark(payout, { state: 'cancelled', note, atMs }, tables)
+}
+
 type Marked = { readonly payout: Omit<PayoutRow, 'bank'>; readonly isChanged: boolean }
 
 /** It is a stored result, which must not outlast the bank account of a deleted seller. */
@@ -267,7 +297,18 @@ async function markPayout(
     const cause = { kind: state === 'paid' ? 'payout' : 'bounce', about: id } as const
     await writeMail({ role: 'seller', id: seller_id }, cause, tables, atMs)
   }
+  if (state !== 'paid') await clearEntryOf(before, tables)
   return marked(await mark(before, { state, note, atMs }, tables), true)
+}
+
+const unclearEntrySql = `
+  SELECT * FROM state.ledger WHERE mode = 'unclear' AND kind = 'payout' AND reference = $1`
+
+/** The money of this payout is back in the balance, so it no longer matters whether it was real. */
+async function clearEntryOf(payout: PayoutRow, tables: TableSession): Promise<void> {
+  if (!(await isLive(tables))) return
+  const { rows } = await tables.select(unclearEntrySql, [idOf(payout)])
+  for (const entry of rows as EntryRow[]) tables.put(entries, { ...entry, mode: 'live' })
 }
 
 /** Its sales may be lost, too. Then the balance becomes negative. */

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
+import { isTestMoney } from '../../common/ledger/modes.ts'
 import {
   CREDIT_NOTES_SHOWN_MAX,
   CREDIT_NOTES_SKIPPED_MAX,
@@ -71,7 +72,8 @@ export const receiptQueries = {
       if (!isOwn(order, named)) throw new AppError('ORDER_NOT_FOUND', noOrder(named.orderId))
       const { id: orderId, purchase_id: purchaseId, origin, lines } = order
       const sellerId = order.seller_id ?? HOUSE_SELLER
-      const about = { orderId, purchaseId, sellerId, addressId: order.address_id ?? '' }
+      const test = isTestMoney(order.mode) && { isTest: true }
+      const about = { orderId, purchaseId, sellerId, addressId: order.address_id ?? '', ...test }
       const wanted = { skipNotes, bytesOf: bytesInMessage }
       if (origin === null) return { ...about, issued: await issuedFor(order, wanted, source) }
       const itemId = lines[0]?.idAtPartner ?? ''

@@ -1,5 +1,6 @@
 /** The tables of schema.sql for what the marketplace owes its sellers, and has paid them. */
 import type { EntryKind, SomeAmounts } from '../../common/ledger/entries.ts'
+import type { RecordedMode } from '../../common/ledger/modes.ts'
 import type { LegalDetails, PayoutState } from '../../common/ledger/payouts.ts'
 import {
   defineTable,
@@ -16,7 +17,7 @@ import type { StoredAccount } from '../sellers/tables.ts'
 /** Log entries from before this version write none of these tables. */
 export const ledgerSinceVersion = 14
 
-/** Never changed, and never deleted. */
+/** Never deleted. Only `mode` ever changes. */
 export const entries = defineTable({
   name: 'state.ledger',
   key: ['id'],
@@ -32,6 +33,8 @@ export const entries = defineTable({
     change: jsonb<SomeAmounts>(),
     /** Of the seller's entries up to this one. So a past balance is one row, too. */
     totals: jsonb<SomeAmounts>(),
+    /** Only of an adjustment or a payout, and only once the group is live (test-money.ts). */
+    mode: nullable(text<Exclude<RecordedMode, 'test'>>()),
   },
   isReadOnce: true,
 })

@@ -1,6 +1,7 @@
 /** Orders as commands return them, and as messages of products.proto. */
 import { type Outcome, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
+import { isTestMoney } from '../../common/ledger/modes.ts'
 import { sumOf } from '../../common/ledger/shares.ts'
 import type { Rebate } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
@@ -74,7 +75,7 @@ const laterColumns = ['postage_rate', 'rebates', 'remarks', 'disputes', 'ready_a
 type Owed = { readonly owed: number; readonly refunding: number }
 
 export type OrderView = Pick<SellerOrderRow, (typeof shownColumns)[number]> &
-  Partial<Pick<SellerOrderRow, (typeof laterColumns)[number] | 'repayments'> & Owed> & {
+  Partial<Pick<SellerOrderRow, (typeof laterColumns)[number] | 'repayments' | 'mode'> & Owed> & {
     readonly parts: readonly ShownPart[]
   }
 
@@ -95,7 +96,7 @@ export async function viewOf(
     const store_name = store_id === null ? null : (await storeAt(store_id, tables)).name
     if (state !== 'warehouse') parts.push({ id, state, store_id, lines, store_name })
   }
-  const view = { ...columnsOf(order, shownColumns), parts }
+  const view = { ...columnsOf(order, shownColumns), parts, ...(order.mode && { mode: order.mode }) }
   if (!(await isGroupAt(decisionsSinceVersion, tables))) return succeed(view)
   const owing = withOwed(order)
   const decided = { ...view, ...columnsOf(owing, [...laterColumns, 'owed']) }
@@ -163,6 +164,7 @@ export function orderMessage(view: OrderView, currency: string): Order__Output {
     isHeldForPartner: order.sharing?.side === 'selling' && isOdd(order.sharing.holds),
     readyAtMs: order.ready_at_ms ?? 0,
     sender: senderOfOrder(order),
+    ...(isTestMoney(order.mode) && { isTest: true }),
   }
 }
 

@@ -1,4 +1,5 @@
 /** The table of schema.sql for orders: what one seller owes the buyer of one purchase. */
+import type { RecordedMode } from '../../common/ledger/modes.ts'
 import type {
   Canceller,
   disputeBearers,
@@ -270,6 +271,8 @@ export const sellerOrders = defineTable({
     reminded_at_ms: nullable('bigint'),
     /** The latest ones, oldest first. Null: no refund has failed. */
     repayments: nullable(jsonb<readonly Repayment[]>()),
+    /** Null until `setModes` if its sale has not told it, as none has before version 25. */
+    mode: nullable(text<RecordedMode>()),
   },
   weightOf: ({ lines, shipments, returns, refunds }) =>
     [...shipments, ...returns, ...refunds].reduce(

@@ -12,19 +12,15 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
-import { askOwner } from '../fulfilment/cancel.ts'
-import { noteCancellation, putOwing } from '../fulfilment/changes.ts'
-import { freeUnits } from '../fulfilment/units.ts'
-import { minus } from '../items/units.ts'
+import { cancelForMarketplace } from '../fulfilment/cancel.ts'
+import { putOwing } from '../fulfilment/changes.ts'
 import { findDecidersOrder } from '../orders/access.ts'
 import { mailAbout } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { chargeForSeller, holdsFor, settling } from '../orders/money/bank.ts'
 import { leftOf } from '../orders/money/rules.ts'
 import { rulesOf } from '../orders/money/versions.ts'
-import { withParts } from '../orders/parts.ts'
 import { decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
-import { openOf } from '../orders/units.ts'
 import { serialNumber } from '../stores/access.ts'
 import { withDebtDue } from './decide.ts'
 
@@ -86,20 +82,10 @@ async function noteDispute(
   return succeed({})
 }
 
-/** Cancels the open units. */
-async function stop(order: SellerOrderRow, tables: TableSession): Promise<SellerOrderRow> {
-  const { origin, sharing } = order
-  const lines = openOf(order)
-  if (lines.length === 0 || (origin && !sharing)) return order
-  if (sharing?.side === 'buying') {
-    const unasked = minus(lines, order.cancel_request?.lines ?? [])
-    return await askOwner({ ...order, sharing }, { lines: unasked, reason }, tables)
-  }
-  // Those of a restored order may have been shipped since.
+/** Cancels the open units. Those of a restored order may have been shipped since. */
+function stop(order: SellerOrderRow, tables: TableSession): Promise<SellerOrderRow> {
   const fate = order.is_restored ? 'restock in stores' : 'restock'
-  await freeUnits(await withParts(order, tables), { units: lines, why: 'refunded', fate }, tables)
-  const isRestocked = fate === 'restock'
-  return await noteCancellation(order, { lines, by: 'marketplace', reason, isRestocked }, tables)
+  return cancelForMarketplace(order, { reason, fate }, tables)
 }
 
 /** The owner of a copy has the seller's money. So it must hear when to hold that, and when not. */

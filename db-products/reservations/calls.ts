@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { type ItemId, itemId } from '../../common/ids.ts'
+import { modes } from '../../common/ledger/modes.ts'
 import { type Money, totalOf } from '../../common/money.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
@@ -14,6 +15,7 @@ import { asOffered } from '../items/hidden.ts'
 import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
 import { estimateItems } from '../items/weights.ts'
+import { liveSince } from '../ledger/live.ts'
 import { balances } from '../ledger/tables.ts'
 import { payees, sellers, shipping } from '../sellers/tables.ts'
 import { wantedDelivery } from '../shipping/fields.ts'
@@ -46,6 +48,8 @@ const line = (currency: string) =>
     })
     .transform(field.withItem)
 
+const mode = z.enum(modes).optional()
+
 /**
  * Lines are sorted by serial, so that the same purchase is the same command whichever server sends
  * it. `currency` is that of all prices. Refusals need it, because they contain prices.
@@ -65,6 +69,8 @@ const purchase = ({ currency }: Context) =>
         // Nobody pays more than the ceilings, so no later total can be too large.
         .refine((lines) => hasTotal(lines, currency), { error: 'have a total that is too large' }),
       delivery: unlessEmpty(wantedDelivery),
+      /** Only for `bookSale`. */
+      mode,
     })
     .transform((fields) => ({ currency, ...fields }))
 
@@ -114,11 +120,11 @@ export const reservationCalls = {
     callers: ['sellers', 'buyers'],
     route: 'chosen',
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
-    shape: (context) => byPurchaseId.transform(makingOrders(context)),
+    shape: (context) => byPurchaseId.extend({ mode }).transform(makingOrders(context)),
     prefetch({ purchaseId }, keys) {
       keys.add(reservations, { purchase_id: purchaseId })
       keys.add(counters, { name: 'sale_serial' }, { name: 'store_order' })
-      keys.add(counters, { name: beforeRestore.holds })
+      keys.add(counters, { name: beforeRestore.holds }, { name: liveSince })
     },
     async prefetchFound({ purchaseId }, keys, tables) {
       const held = await tables.get(reservations, { purchase_id: purchaseId })

@@ -9,6 +9,7 @@
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
+import type { Mode } from '../../common/ledger/modes.ts'
 import { monthOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
@@ -97,7 +98,11 @@ export type Selling = {
   readonly terms?: SaleTerms | undefined
 }
 
-export type Confirmation = Selling & { readonly purchaseId: string }
+/** `mode`: that of the payment. A server or a partner of 0.5.0 does not tell it. */
+export type Confirmation = Selling & {
+  readonly purchaseId: string
+  readonly mode?: Mode | undefined
+}
 
 /** For the shape of a command that sells. */
 export function makingOrders({ terms }: { readonly terms: SaleTerms }) {
@@ -127,8 +132,8 @@ export async function confirm(
   await allowVotes(reservation, tables)
   await endTrades(reservation, 'sold', tables)
   const heldAtMs = reservation.changed_at_ms
-  const { makesOrders, terms } = command
-  if (makesOrders) await placeOrders({ reservation, sold, terms }, tables, groupTimeMs)
+  const { makesOrders, terms, mode } = command
+  if (makesOrders) await placeOrders({ reservation, sold, terms, mode }, tables, groupTimeMs)
   else await placeParts({ sold, heldAtMs, orderId: null }, tables, groupTimeMs)
   if (command.purchaseId.startsWith('order:')) await showOnAccount(sold, tables)
   return succeed(put(reservation, 'confirmed', tables, groupTimeMs))

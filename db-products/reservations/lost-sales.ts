@@ -29,7 +29,7 @@ type LostSale = Confirmation & {
 
 /** All lines or none. If the purchase has a reservation, it only confirms that. */
 export async function bookSale(
-  { purchaseId, buyerId, lines: sold, delivery: paid, makesOrders, terms }: LostSale,
+  { purchaseId, buyerId, lines: sold, delivery: paid, makesOrders, terms, mode }: LostSale,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ReservationView>> {
@@ -49,7 +49,7 @@ export async function bookSale(
     const reservation = { purchase_id: purchaseId, buyer_id: buyerId, lines, delivery }
     await hold(reservation, tables, HELD_AT_LOST_TIME)
   }
-  return await confirm({ purchaseId, makesOrders, terms }, tables, groupTimeMs)
+  return await confirm({ purchaseId, makesOrders, terms, mode }, tables, groupTimeMs)
 }
 
 async function asPaid(

@@ -1,14 +1,17 @@
 /** Makes the orders of a purchase, in the command that confirms it. */
 import { groupBy } from '../../common/group-by.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
+import type { Mode } from '../../common/ledger/modes.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
 import { addressIdOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import type { SaleTerms } from '../declare.ts'
 import { putOrder } from '../fulfilment/changes.ts'
 import { placeParts } from '../fulfilment/parts.ts'
 import { itemAt } from '../items/tables.ts'
+import { modesSinceVersion, noteMode } from '../ledger/live.ts'
 import { openBooks } from '../ledger/orders.ts'
 import { mailNewOrder } from '../orders/mails.ts'
 import type { OrderLine, ReplicaSync, SellerOrderRow } from '../orders/tables.ts'
@@ -23,15 +26,18 @@ type Sold = {
   /** The sales of our own lines. */
   readonly sold: readonly SaleRow[]
   readonly terms: SaleTerms | undefined
+  readonly mode: Mode | undefined
 }
 
 /** One for each seller, and copies of the partners' orders. */
 export async function placeOrders(
-  { reservation, sold, terms }: Sold,
+  { reservation, sold, terms, mode: told }: Sold,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
   const { delivery, changed_at_ms: heldAtMs } = reservation
+  const mode = told && (await isGroupAt(modesSinceVersion, tables)) ? told : null
+  await noteMode({ mode, placed_at_ms: groupTimeMs }, tables)
   for (const [seller_id, sales] of groupBy(sold, (sale) => sale.seller_id)) {
     const lines: OrderLine[] = []
     for (const sale of sales) {
@@ -43,7 +49,7 @@ export async function placeOrders(
       pickup = null,
       rate = null,
     } = delivery?.sellers.find(({ sellerId }) => sellerId === seller_id) ?? {}
-    const order = await newOrder(reservation, tables, groupTimeMs)
+    const order = await newOrder({ ...reservation, mode }, tables, groupTimeMs)
     const address_id = pickup === null ? order.address_id : null
     const shared = await forPartner(reservation, seller_id, tables)
     // A partner can only be told that all of a postage goes back.
@@ -59,7 +65,7 @@ export async function placeOrders(
     const placeOf = ({ origin }: ReservationLine): number =>
       parcels?.findIndex(({ itemIds }) => itemIds.includes(origin?.itemId ?? '')) ?? -1
     for (const [place, own] of groupBy(lines, placeOf)) {
-      const order = await newOrder(reservation, tables, groupTimeMs)
+      const order = await newOrder({ ...reservation, mode }, tables, groupTimeMs)
       await putOrder(
         await asCopy(order, { partner, parcel: parcels?.[place], lines: own }, tables),
         tables,
@@ -127,7 +133,13 @@ function newLine(line: Omit<ReservationLine, 'sellerId'>): OrderLine {
 }
 
 async function newOrder(
-  { purchase_id, buyer_id, delivery, changed_at_ms }: ReservationRow,
+  {
+    purchase_id,
+    buyer_id,
+    delivery,
+    changed_at_ms,
+    mode,
+  }: ReservationRow & Pick<SellerOrderRow, 'mode'>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<SellerOrderRow> {
@@ -162,5 +174,6 @@ async function newOrder(
     ready_at_ms: null,
     reminded_at_ms: null,
     repayments: null,
+    mode,
   }
 }

@@ -1,4 +1,5 @@
 /** The tables of schema.sql about the other marketplaces of a consortium, the *partners*. */
+import type { Mode } from '../../common/ledger/modes.ts'
 import type { HoldRefusal, Side } from '../../common/trades.ts'
 import {
   defineTable,
@@ -126,6 +127,8 @@ export const trades = defineTable({
     evidence: jsonb<readonly string[]>(),
     /** Null if one of the two sides knows nothing of orders. */
     parcels: nullable(jsonb<readonly TradeParcel[]>()),
+    /** Only if we are selling: that of the buyer's payment, if the partner has told it. */
+    mode: nullable(text<Mode>()),
   },
 })
 

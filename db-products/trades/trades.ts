@@ -52,6 +52,7 @@ export function newTrade(
     refunds: [],
     evidence: [],
     parcels: null,
+    mode: null,
   }
 }
 

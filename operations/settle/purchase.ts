@@ -10,6 +10,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { interrupted, leftToOperator } from '../../buyer/purchase/action.ts'
+import { modeOfPayment } from '../../common/ledger/modes.ts'
 import type { Purchase, SeenPayment, Step } from '../../buyer/purchase/ports.ts'
 import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import type { WantedDelivery } from '../../db-products/api.ts'
@@ -194,7 +195,10 @@ async function* bookSales(
     })
     if (reservation !== null || lines.length === 0) continue
     const request = { context: newWrite(), purchaseId, buyerId, lines, delivery: asPaid(purchase) }
-    const booked = await unlessRefused(group.bookSale(request, withDeadline()))
+    const mode = modeOfPayment(purchase.checkout)
+    const booked = await unlessRefused(
+      group.bookSale({ ...request, ...(mode && { mode }) }, withDeadline()),
+    )
     if (booked === undefined) unbooked.push(owner)
     else yield `booked the sale of ${goodsText(lines)}`
   }

@@ -270,6 +270,7 @@ export const order = z
       description:
         'It is from a backup, and may have been shipped since. Only the seller can tell.',
     }),
+    isTest: z.literal(true).optional().meta({ description: 'It was paid with test money.' }),
     placedAt: time,
   })
   .meta({ id: 'Order' })

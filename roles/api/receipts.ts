@@ -67,6 +67,7 @@ export const receipt = document
     buyer: address.optional().meta({
       description: 'The name and address of the delivery. Missing for a pickup, and once erased.',
     }),
+    isTest: z.literal(true).optional().meta({ description: 'It was paid with test money.' }),
     creditNotes: z.array(creditNote).meta({
       description: 'One for each refund, oldest first. Their amounts are positive.',
     }),

@@ -121,6 +121,7 @@ export function orderBody(order: Order__Output, recipient: Recipient | undefined
     cancellation: cancellation && cancellationBody(cancellation),
     returns: order.returns.map((one, place) => returnBody(one, place + 1, order)),
     ...(order.isRestored && { isRestored: true }),
+    ...(order.isTest && { isTest: true }),
     placedAt: timeOf(order.placedAtMs),
   }
 }

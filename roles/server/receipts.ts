@@ -52,6 +52,7 @@ export async function readReceipt(
     orderId,
     purchaseId,
     ...partner,
+    ...(found.isTest && { isTest: true }),
     sellerName: shop
       ? nameAt(shop, receipt.issuedAtMs)
       : await sellerName({ sellerId, ...partner }),

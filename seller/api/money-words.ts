@@ -19,6 +19,7 @@ export const entryWords: Readonly<Record<EntryKind, string>> = {
   counter: 'at the counter',
   on_account: 'on account',
   earlier_refund: 'refund of an older sale',
+  set_aside: 'test money set aside',
 }
 
 export const payoutWords: Readonly<Record<PayoutState, string>> = {

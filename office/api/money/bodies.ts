@@ -56,7 +56,7 @@ const leftOut = z
       sellerId: fromOne,
       seller,
       available: money,
-      why: z.enum([...payoutObstacles, 'below_minimum']),
+      why: z.enum([...payoutObstacles, 'below_minimum', 'unclear']),
     }),
   )
   .meta({ description: 'Sellers with available money whom a run does not pay. The first 100.' })

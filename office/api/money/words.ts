@@ -18,6 +18,7 @@ export const leftOutTexts: Readonly<Record<LeftOutBody['why'], string>> = {
   suspended: 'suspended',
   bank_changed: 'the bank account has just changed',
   below_minimum: 'below the minimum',
+  unclear: 'some of it may be test money',
 }
 
 export const warningTexts: Readonly<Record<BankWarningBody['why'], string>> = {

@@ -17,6 +17,7 @@ import {
   readFetches,
   storeFetch,
 } from './fetches.ts'
+import { requireClearRun } from './going-live.ts'
 import { openPayouts } from './payouts.ts'
 import { readRun, requireUnlocked, runBody } from './runs.ts'
 import { readBalances } from './sums.ts'
@@ -61,6 +62,7 @@ export async function fetchBankFile(
     throw refusal(`Run ${id} is from before a restore. The bank may have had its file already.`)
   }
   if (!run.isComplete) throw refusal(`Run ${id} was interrupted. Finish it first.`)
+  await requireClearRun(call, id)
   const entry = { action: fetching, subject: `run ${id}`, note: noteOfFetch(lastFetch) }
   return await withAuditLog(call, entry, async ({ serial }) => {
     const [fetches, cancelled] = await Promise.all([

@@ -11,6 +11,7 @@ import type { LeftOutBody, RunBody, RunMadeBody } from '../../api/money/bodies.t
 import * as requests from '../../api/money/requests.ts'
 import { checked, type OfficeCall, Parts } from '../office.ts'
 import { finishing, withAuditLog } from '../audit-log.ts'
+import { keepTestMoneyOut } from './going-live.ts'
 import { noteDisputes } from './problems.ts'
 import { findLeftOut, moneyAt, readSums } from './sums.ts'
 
@@ -85,7 +86,7 @@ function runIdOf({ idempotency }: OfficeCall): string {
   return `R${[...bytes.subarray(0, 9)].map((byte) => alphabet[byte % alphabet.length]).join('')}`
 }
 
-/** Moves what is available into payouts. PAYOUTS_LOCKED. */
+/** Moves what is available into payouts. PAYOUTS_LOCKED, PAYOUT_REFUSED. */
 export async function makeRun(
   call: OfficeCall,
   request: requests.NewRunRequest = {},
@@ -131,6 +132,7 @@ async function advance(call: OfficeCall, plan: Plan): Promise<void> {
     throw new AppError('PAYOUT_REFUSED', { message })
   }
   await requireUnlocked(call)
+  await keepTestMoneyOut(call)
   await finishing(`Run ${runId} was interrupted. If it is in the list, finish it.`, async () => {
     for (const group of call.office.productGroups.slice(0, groups)) {
       for (let isComplete = false; !isComplete; ) {

@@ -1,6 +1,5 @@
 /** What all sellers' ledgers add up to, and who a run would not pay. */
 import { type Amounts, earnedIn, owedIn } from '../../../common/ledger/entries.ts'
-import type { PayoutObstacle } from '../../../common/ledger/payouts.ts'
 import { percentOf } from '../../../common/ledger/rates.ts'
 import type { Money } from '../../../common/money.ts'
 import { pagesFrom } from '../../../common/pages.ts'
@@ -75,10 +74,11 @@ export async function findLeftOut(call: OfficeCall, minimum: number): Promise<Le
     ({ balances, hasMore }) => (hasMore ? balances.at(-1)?.sellerId : null),
   )
   for await (const page of pages) {
-    for (const { sellerId, totals, obstacle } of page.balances) {
+    for (const { sellerId, totals, obstacle: own, isUnclear } of page.balances) {
+      const obstacle = isUnclear ? 'unclear' : own
       const available = totals?.available ?? 0
       if (available <= 0 || (obstacle === '' && available >= minimum)) continue
-      const why = obstacle === '' ? 'below_minimum' : (obstacle as PayoutObstacle)
+      const why = obstacle === '' ? 'below_minimum' : (obstacle as LeftOutBody['why'])
       found.push({ sellerId, available: moneyAt(call)(available), why })
     }
     if (found.length >= LEFT_OUT_MAX) break

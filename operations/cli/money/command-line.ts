@@ -8,6 +8,7 @@ import { addPayoutCommands } from './payouts/command-line.ts'
 
 const balances = () => import('./balances.ts')
 const details = () => import('./details.ts')
+const live = () => import('./go-live.ts')
 const problems = () => import('./problems.ts')
 
 const byId = ['--id', 'the seller is given by number; 0 is the marketplace itself'] as const
@@ -17,6 +18,7 @@ export function addMoneyCommands(program: Command): void {
     program.command(name).description(description)
   addBalanceCommands(add('balances', 'show what is owed to sellers, and adjust it'))
   addPayoutCommands(add('payouts', 'pay sellers; see docs/operating/payouts.md'))
+  addLiveCommands(add('go-live', 'begin with real money; see docs/operating/stripe.md'))
   addCommissionCommands(add('commission', 'show the commission, or set it for one seller'))
   addProblemCommands(add('payment-problems', 'show refunds and disputes that need you at Stripe'))
   addLegalCommands(add('legal-details', "say who issues the receipts of the marketplace's items"))
@@ -86,6 +88,25 @@ function addBalanceCommands(parent: Command): void {
         (await balances()).release(connection, { seller, number, ...flags }),
       ),
     )
+}
+
+function addLiveCommands(parent: Command): void {
+  asDefault(parent, 'now', 'end open test orders, and set test money aside').action((flags) =>
+    runConnected(flags, async (connection) => (await live()).goLive(connection)),
+  )
+  for (const [name, mode, description] of [
+    ['real', 'live', 'count unclear orders, adjustments or payouts as real money'],
+    ['test', 'test', 'set unclear orders, adjustments or payouts aside as tests'],
+  ] as const) {
+    addOfficeCommand(parent, `${name} [ids...]`, description)
+      .option('--partner <name>', 'all unclear sales to the buyers of this partner')
+      .option('--all', 'all that is unclear')
+      .action((ids: string[], flags) =>
+        runConnected(flags, async (connection) =>
+          (await live()).decide(connection, { ids, ...flags }, mode),
+        ),
+      )
+  }
 }
 
 function addCommissionCommands(parent: Command): void {

@@ -54,7 +54,7 @@ export function balanceBody(balance: Balance__Output, currency: string): Balance
 /** For an entry that moves money between two places, it is the positive side. */
 function mainAmountOf(kind: string, change: Amounts): number {
   const { pending, available, inTransit, paidOut, atCounter, onAccount, earlierRefunds } = change
-  if (kind === 'sale' || kind === 'refund' || kind === 'adjustment') return earnedIn(change)
+  if (['sale', 'refund', 'adjustment', 'set_aside'].includes(kind)) return earnedIn(change)
   return atCounter + onAccount + earlierRefunds || Math.max(pending, available, inTransit, paidOut)
 }
 

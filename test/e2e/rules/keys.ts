@@ -21,7 +21,8 @@ const ofOperator = {
     listManagedOrders bookSale listBalances getLedgerSums setCommission adjustBalance advanceRun
     listRuns listPayouts markPayout enterPayout unlockPayouts recordPartnerPayment
     listPartnerPayments releaseBankAccount noteFetch replacePicture openPictureGeneration
-    copyPictures movePictures checkPictures prunePictures forgetPictures setSetupRule`.split(/\s+/),
+    copyPictures movePictures checkPictures prunePictures forgetPictures setSetupRule goLive
+    setModes listUnsortedMoney getSetAside`.split(/\s+/),
 }
 
 type Client = Record<string, (request: object, options: object) => Promise<unknown>>

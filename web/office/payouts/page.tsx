@@ -146,6 +146,7 @@ const remedies: Readonly<Record<LeftOutBody['why'], string>> = {
   suspended: 'The money waits until you reinstate the seller.',
   bank_changed: 'It waits a few days, unless you release it on the page of the seller.',
   below_minimum: 'It waits for a later run.',
+  unclear: 'It waits until you decide that, with ./agora go-live.',
 }
 
 function LeftOut({ sellers }: { readonly sellers: readonly LeftOutBody[] }) {

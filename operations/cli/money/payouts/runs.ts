@@ -73,6 +73,7 @@ function printMade(connection: Connection, made: RunMadeBody): void {
   const sections = section(connection, 'Left out', leftOut, leftOutColumns)
   printResult(connection, made, [`Run ${run.id} has ${what}`, ...sections].join('\n\n'))
   sayMissing(made)
+  if (leftOut.some(({ why }) => why === 'unclear')) say('To decide what was real: ./agora go-live')
   if (stateOf(run) === 'open') say(`For the bank: ./agora payouts file ${run.id}`)
 }
 

@@ -212,3 +212,26 @@ export const historyStory = story({
     expect(await group.rows("SELECT FROM state.mails WHERE role = 'seller'")).toEqual([])
   },
 })
+
+export const liveStory = story({
+  name: 'going live with many of the longest orders, and many adjustments',
+  commands: ['setModes', 'goLive'],
+  async run(group) {
+    await longestOrder(group)
+    await group.copyRow(sellerOrders, 5, { id: 'id + 1000 + n' })
+    await group.copyRow(orderBooks, 5, { order_id: 'order_id + 1000 + n' })
+    await group.prepare('adjustBalance', ...times(250, () => ({ sellerId, amount: 1, note: 'x' })))
+    const ids = (table: string, where: string) =>
+      group.rows<{ id: number }>(`SELECT id::int FROM state.${table} WHERE ${where} LIMIT 100`)
+    const asTests = (rows: { id: number }[]) => rows.map(({ id }) => ({ id, mode: 'test' }))
+
+    const orders = asTests(await ids('seller_orders', 'mode IS NULL'))
+    await group.check('large', 'setModes', { orders, entries: [] })
+    await group.alter("UPDATE state.seller_orders SET mode = 'test'")
+    await group.checkSteps<{ isDone: boolean }>('large', 'goLive', {}, ({ isDone }) =>
+      isDone ? undefined : {},
+    )
+    const entries = asTests(await ids('ledger', "mode = 'unclear'"))
+    await group.check('medium', 'setModes', { orders: [], entries })
+  },
+})

@@ -1,0 +1,184 @@
+/**
+ * The calls of going live (docs/internals/decisions/0078). A live group ends its test orders and
+ * sets them aside by itself, as group time moves. `goLive` does the same steps for a caller who
+ * waits for the end.
+ */
+import { z } from 'zod'
+import { type Outcome, succeed } from '../../common/errors.ts'
+import { allOf } from '../../common/ledger/entries.ts'
+import { modes } from '../../common/ledger/modes.ts'
+import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { onlyOperator } from '../../replication/replica/declarations.ts'
+import { counters, lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
+import { command, query, rowsIn } from '../declare.ts'
+import type { SetAside__Output, UnsortedMoney__Output } from '../gen/index.ts'
+import { HAS_MODE, modesSinceVersion, noteLive, noteMode, testOrdersDue } from '../ledger/live.ts'
+import { changedReply } from '../ledger/payees.ts'
+import type { EntryRow } from '../ledger/tables.ts'
+import { closeBooks, decideEntry, judgeEntries, setAsideCounters } from '../ledger/test-money.ts'
+import { orderAt } from '../orders/rows.ts'
+import { sellerOrders } from '../orders/tables.ts'
+import { Step } from '../step.ts'
+import { serialNumber } from '../stores/access.ts'
+import { cancelForMarketplace } from './cancel.ts'
+
+/** Every other command waits meanwhile. */
+const ORDERS_AT_ONCE = 20
+const LISTED_MAX = 100
+
+const reason = 'This was a test order. No money was paid, and nothing is to be shipped.'
+
+const ordersSql = (columns: string, mode: string, limit: number): string => `
+  SELECT ${columns} FROM state.seller_orders WHERE ${mode}
+  ORDER BY mode, seller_id, id LIMIT ${limit}`
+
+export const testOrdersSql = ordersSql('id', "mode = 'test'", ORDERS_AT_ONCE)
+export const anyUnreadOrderSql = ordersSql('id', 'mode IS NULL', 1)
+
+/** `heavy`: there is more, and this step was as large as one may be. */
+export async function setTestOrdersAside(tables: TableSession): Promise<'more' | 'heavy' | 'done'> {
+  if ((await lastNumber(testOrdersDue, tables)) === 0) return 'done'
+  const due = (await tables.select(testOrdersSql)).rows as { id: number }[]
+  const step = await Step.begin(tables)
+  for await (const { id } of step.through(sellerOrders, due)) {
+    const order = await orderAt(id, step)
+    await closeBooks(order, step)
+    const aside = { ...order, mode: 'set_aside' } as const
+    step.put(sellerOrders, aside)
+    await cancelForMarketplace(aside, { reason, fate: 'restock' }, step)
+    await nextNumber(setAsideCounters.orders, step)
+    if (order.state === 'open') await nextNumber(setAsideCounters.cancelled, step)
+  }
+  if (step.isFull) return 'heavy'
+  if (due.length === ORDERS_AT_ONCE) return 'more'
+  tables.put(counters, { name: testOrdersDue, value: 0 })
+  return 'done'
+}
+
+async function goLive(
+  _: object,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<{ readonly isDone: boolean }>> {
+  await noteLive(groupTimeMs, tables)
+  const isDone =
+    (await setTestOrdersAside(tables)) === 'done' &&
+    (await tables.select(anyUnreadOrderSql)).rows.length === 0 &&
+    (await judgeEntries(tables))
+  return succeed({ isDone })
+}
+
+const newModes = z.object({
+  orders: z
+    .array(z.object({ id: serialNumber, mode: z.enum([...modes, 'unclear']) }))
+    .max(LISTED_MAX),
+  entries: z.array(z.object({ id: serialNumber, mode: z.enum(modes) })).max(LISTED_MAX),
+})
+
+/** A mode that is known never changes. Large orders may be left for a repeat. */
+async function setModes(
+  { orders, entries }: z.output<typeof newModes>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  const step = await Step.begin(tables)
+  for await (const { id, mode } of step.through(sellerOrders, orders)) {
+    const order = await step.get(sellerOrders, { id })
+    if (order === undefined || (order.mode ?? 'unclear') !== 'unclear') continue
+    step.put(sellerOrders, { ...order, mode })
+    await noteMode({ ...order, mode }, step)
+  }
+  for (const entry of entries) await decideEntry(entry, tables, groupTimeMs)
+  return succeed({})
+}
+
+const orderColumns = `
+  'order' AS kind, id, coalesce(seller_id, 0) AS "sellerId", purchase_id AS reference,
+  placed_at_ms AS "atMs", '' AS note, false AS "isOpen", (
+    SELECT postage + sum((line ->> 'price')::bigint * (line ->> 'quantity')::bigint)
+    FROM jsonb_array_elements(lines) AS line
+  )::float8 AS amount`
+
+const listedOrdersSql = (mode: string): string => `
+  SELECT ${orderColumns} FROM state.seller_orders
+  WHERE ${mode} AND starts_with(purchase_id, $1) ORDER BY mode, seller_id, id LIMIT ${LISTED_MAX}`
+
+const unreadOrdersSql = listedOrdersSql('mode IS NULL')
+const unclearOrdersSql = listedOrdersSql("mode = 'unclear'")
+
+const unclearEntriesSql = `
+  SELECT entry.*, payout.state IS NOT DISTINCT FROM 'open' AS is_open
+  FROM state.ledger AS entry LEFT JOIN state.payouts AS payout
+    ON (payout.run_id, payout.seller_id) = (split_part(entry.reference, '-', 1), entry.seller_id)
+  WHERE mode = 'unclear' AND ${HAS_MODE} AND starts_with(entry.reference, $1)
+  ORDER BY is_open, id LIMIT ${LISTED_MAX}`
+
+type UnclearEntry = EntryRow & { readonly is_open: boolean }
+
+function unclearEntry(entry: UnclearEntry): UnsortedMoney__Output {
+  const { id, kind, seller_id: sellerId, reference, at_ms: atMs, note, is_open: isOpen } = entry
+  const { adjusted, inTransit } = allOf(entry.change)
+  return { kind, id, sellerId, reference, atMs, note, isOpen, amount: adjusted + inTransit }
+}
+
+/** The reservation of a partner's purchase has the id `partner/purchase`. */
+const testTradesSql = `
+  SELECT partner, month, sum(CASE side WHEN 'buying' THEN amount ELSE -amount END)::float8 AS amount
+  FROM state.trades AS trade WHERE amount > 0 AND EXISTS (
+    SELECT FROM state.seller_orders WHERE mode = 'set_aside' AND purchase_id =
+      CASE trade.side WHEN 'selling' THEN trade.partner || '/' ELSE '' END || trade.purchase_id
+  ) GROUP BY partner, month ORDER BY partner, month`
+
+const declared = { callers: onlyOperator, route: 'chosen' } as const
+
+export const goingLiveCalls = {
+  goLive: command('goLive', {
+    ...declared,
+    since: modesSinceVersion,
+    shape: z.object({}),
+    apply: goLive,
+    reply: ({ isDone }) => ({ isDone }),
+  }),
+
+  setModes: command('setModes', {
+    ...declared,
+    since: modesSinceVersion,
+    shape: newModes,
+    apply: setModes,
+    reply: changedReply,
+  }),
+
+  listUnsortedMoney: query({
+    ...declared,
+    shape: z.object({ isUnclear: z.boolean(), referenceStart: z.string().max(64) }),
+    async answer({ isUnclear, referenceStart }, { pool }) {
+      const values = [referenceStart]
+      const [name, text] = isUnclear
+        ? ['unclear orders', unclearOrdersSql]
+        : ['unread orders', unreadOrdersSql]
+      const orders = await selectRows<UnsortedMoney__Output>(pool, name, text, values)
+      const entries = isUnclear
+        ? await selectRows<UnclearEntry>(pool, 'unclear entries', unclearEntriesSql, values)
+        : []
+      const hasMore = [orders, entries].some(({ length }) => length === LISTED_MAX)
+      return { items: [...orders, ...entries.map(unclearEntry)], hasMore }
+    },
+  }),
+
+  getSetAside: query({
+    ...declared,
+    shape: z.object({}),
+    async answer(_, source) {
+      const count = async (name: string): Promise<number> =>
+        (await rowsIn(source).get(counters, { name }))?.value ?? 0
+      type Traded = SetAside__Output['trades'][number]
+      return {
+        orders: await count(setAsideCounters.orders),
+        cancelled: await count(setAsideCounters.cancelled),
+        amount: await count(setAsideCounters.amount),
+        trades: await selectRows<Traded>(source.pool, 'test trades', testTradesSql, []),
+      }
+    },
+  }),
+}
