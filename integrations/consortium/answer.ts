@@ -7,7 +7,7 @@ import { groupOfItem } from '../../common/product-groups.ts'
 import { monthOf } from '../../common/trades.ts'
 import { deliveredOf, postageOwed, type ShownItem, tradeShapes } from '../../db-products/api.ts'
 import type { Partner } from './config.ts'
-import { firstBooks, type Home, type Shop } from './link.ts'
+import { firstBooks, type Home, modeOf, type Shop } from './link.ts'
 import * as messages from './messages.ts'
 import { offeredItem } from './offers.ts'
 import { answerUpdate, answerRequests } from './trade/orders.ts'
@@ -170,11 +170,12 @@ async function sendCatalogue({ home, cursor, deadline, onWait }: PartnerCall) {
  */
 async function hold(call: PartnerCall): Promise<z.output<typeof messages.holdAnswer>> {
   const { home, partner, deadline } = call
-  const { month, lines, followsOrders, delivery, ...theirs } = parse(
+  const { month, lines, followsOrders, delivery, mode, ...theirs } = parse(
     messages.holdRequest,
     call.body,
   )
   if (home.paymentMode === 'closed') return { isClosed: true }
+  if (mode && mode !== modeOf(home)) return { hasOtherMode: true }
   const problem = messages.currencyProblem(theirs, home)
   if (problem !== undefined) {
     const message = `${home.self.name} does not sell to ${partner.name}: ${problem}`
@@ -189,6 +190,7 @@ async function hold(call: PartnerCall): Promise<z.output<typeof messages.holdAns
     month,
     followsOrders,
     delivery,
+    mode,
     unitsMax: Math.floor(partner.unitsMax / home.books.length),
   }
   const trades = await Promise.all(
@@ -210,6 +212,7 @@ async function hold(call: PartnerCall): Promise<z.output<typeof messages.holdAns
     held: held.map(({ itemId, quantity, price }) => ({ itemId, quantity, price })),
     currencyDecimals: home.currencyDecimals,
     ...(parcels.length > 0 && { parcels }),
+    ...(mode && { mode }),
   }
 }
 

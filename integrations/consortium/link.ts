@@ -6,6 +6,7 @@ import type { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { jsonIn } from '../../common/json.ts'
+import type { Mode } from '../../common/ledger/modes.ts'
 import type { Currency } from '../../common/money.ts'
 import type { PaymentMode } from '../../common/payment-state.ts'
 import type { Books, FeedClient } from '../../db-products/api.ts'
@@ -42,6 +43,11 @@ export type Home = Currency & {
   readonly clock: { nowMs(): number; steadyMs(): number; sleep(durationMs: number): Promise<void> }
   /** Something that the operator should know, although the work goes on. */
   readonly warn: (partner: string, message: string, error?: unknown) => void
+}
+
+/** That of our new purchases. Undefined: we take none. */
+export function modeOf({ paymentMode = 'test' }: Home): Mode | undefined {
+  return paymentMode === 'closed' ? undefined : paymentMode
 }
 
 /** Where our orders and addresses are. Only a buyer server needs them. */

@@ -4,6 +4,7 @@
 import { z } from 'zod'
 import { parsePurchaseId } from '../../common/ids.ts'
 import { itemLimits } from '../../common/listings.ts'
+import { modes } from '../../common/ledger/modes.ts'
 import { CREDIT_NOTES_SHOWN_MAX, CREDIT_NOTES_SKIPPED_MAX } from '../../common/ledger/payouts.ts'
 import type { Currency } from '../../common/money.ts'
 import { holdRefusals } from '../../common/trades.ts'
@@ -62,9 +63,16 @@ export const holdRequest = z.object({
   lines: shape.wanted,
   followsOrders: z.literal(true),
   delivery: shape.delivery.optional(),
+  /** Whether its buyer pays with real money. A partner of 0.5.0 neither tells nor compares it. */
+  mode: z.enum(modes).optional(),
 })
 export const holdAnswer = z.union([
-  z.object({ held: shape.held, currencyDecimals, parcels: shape.parcels.optional() }),
+  z.object({
+    held: shape.held,
+    currencyDecimals,
+    parcels: shape.parcels.optional(),
+    mode: z.enum(modes).optional(),
+  }),
   z.object({
     refused: z.object({
       code: z.enum(holdRefusals),
@@ -75,6 +83,8 @@ export const holdAnswer = z.union([
   }),
   /** The owner takes no orders, and has recorded nothing. */
   z.object({ isClosed: z.literal(true) }),
+  /** Only one of the two takes real money. The owner has recorded nothing. */
+  z.object({ hasOtherMode: z.literal(true) }),
 ])
 
 /**

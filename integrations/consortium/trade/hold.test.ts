@@ -75,6 +75,45 @@ it('is refused by an owner that takes no orders, which holds nothing', async () 
   expect([owner.written, buyer.warned]).toEqual([[], []])
 })
 
+it.each([
+  ['test', 'live', 'this marketplace'],
+  [undefined, 'live', 'this marketplace'],
+  ['live', 'test', 'nord'],
+  ['live', undefined, 'nord'],
+] as const)(
+  'is refused to a buyer in mode %s by an owner in mode %s [M23]',
+  async (ours, theirs, tester) => {
+    const [buyer, owner] = [market('sud', 'nord', 2), market('nord', 'sud', 2)]
+    const send: Home['send'] = (_url, request, { deadline }) =>
+      answerPartner({ ...owner.home, paymentMode: theirs }, request, { deadline, shop: {} as Shop })
+    const home = { ...buyer.home, paymentMode: ours, send }
+    await expect(holdAt(home, new Link(home, buyer.partner), hold)).rejects.toMatchObject({
+      code: 'PARTNER_UNAVAILABLE',
+      message: `Nothing can be bought from nord while ${tester} is in test mode.`,
+    })
+    expect(owner.written).toEqual([])
+  },
+)
+
+it.each(['test', 'live'] as const)('records the mode %s that both have [M23]', async (mode) => {
+  const [buyer, owner] = [market('sud', 'nord', 2), market('nord', 'sud', 2)]
+  const send: Home['send'] = (_url, request, { deadline }) =>
+    answerPartner({ ...owner.home, paymentMode: mode }, request, { deadline, shop: {} as Shop })
+  const home = { ...buyer.home, paymentMode: mode, send }
+  await holdAt(home, new Link(home, buyer.partner), hold)
+  expect(owner.written).toMatchObject([{ command: 'holdUnits', mode }])
+})
+
+it('is not taken in test mode from an owner that does not compare modes [M23]', async () => {
+  const { home: ours, partner, written } = market('sud', 'nord', 2)
+  const answer = { status: 200, body: JSON.stringify({ held, currencyDecimals: 2 }) }
+  const send: Home['send'] = (_url, to) =>
+    signAnswer(identityOf('nord', 'the secret of nord'), answer, { to, nowMs: Date.now() })
+  const home: Home = { ...ours, paymentMode: 'test', send }
+  await expect(holdAt(home, new Link(home, partner), hold)).rejects.toThrow('is in test mode')
+  expect(written).toMatchObject([{ command: 'noteHold', held: undefined }])
+})
+
 it('is not taken from an owner that is too old to compare the decimals', async () => {
   const { home, partner, written, warned } = market('sud', 'nord', 2)
   const answer = { status: 200, body: JSON.stringify({ held }) }

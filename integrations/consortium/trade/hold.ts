@@ -12,7 +12,7 @@ import {
 } from '../../../common/orders/shipping.ts'
 import type { HoldRefusal } from '../../../common/trades.ts'
 import type { Trade } from '../../../db-products/api.ts'
-import { deadlineOf, firstBooks, type Home, type Link } from '../link.ts'
+import { deadlineOf, firstBooks, type Home, type Link, modeOf } from '../link.ts'
 import { holdAnswer, type holdRequest, MESSAGE_MAX_BYTES, releaseAdvice } from '../messages.ts'
 import { divides } from './quote.ts'
 
@@ -52,7 +52,8 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Grante
   const lines = hold.lines.map(({ copyId: _, ...line }) => line)
   const { currency, currencyDecimals } = home
   const delivery = deliveryAt(partner, hold)
-  const body = { month, currency, currencyDecimals, lines, followsOrders: true, delivery }
+  const mode = modeOf(home)
+  const body = { month, currency, currencyDecimals, lines, followsOrders: true, delivery, mode }
   const { reply, evidence } = await link
     .call({
       method: 'PUT',
@@ -68,7 +69,9 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Grante
       home.warn(partner, 'a partner does not answer a hold', error)
       throw unavailable(`${partner} cannot be reached at the moment.`)
     })
-  const granted = reply && 'held' in reply ? reply : undefined
+  // An owner of 0.5.0 does not compare modes, and may ship real goods for a public shop's test.
+  const mayBeLive = home.paymentMode === 'test' && reply && 'held' in reply && !reply.mode
+  const granted = reply && 'held' in reply && !mayBeLive ? reply : undefined
   const { held, parcels } = granted && isAsAsked(granted, hold, partner) ? granted : {}
   const noted = { partner, purchaseId, evidence, held, parcels }
   const trade = await firstBooks(home).write('noteHold', noted, deadlineOf(home))
@@ -76,6 +79,10 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Grante
   if (trade.state !== 'asked') return termsOf(trade)
   if (reply && 'refused' in reply) throw refusalOf(reply.refused, { ...hold, partner, currency })
   if (reply && 'isClosed' in reply) throw unavailable(`${partner} takes no orders at the moment.`)
+  if (mayBeLive || (reply && 'hasOtherMode' in reply)) {
+    const tester = mode === 'live' ? partner : 'this marketplace'
+    throw unavailable(`Nothing can be bought from ${partner} while ${tester} is in test mode.`)
+  }
   if (reply === undefined) {
     home.warn(partner, `its answer to a hold is not valid. ${releaseAdvice}`)
     throw unavailable(`Nothing can be bought from ${partner} at the moment.`)
