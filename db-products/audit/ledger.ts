@@ -31,6 +31,23 @@ const bookedSums = audited.booked.map(
 const payoutsThatAre = (state: string): string =>
   sumOf('amount', `state.payouts WHERE seller_id = asked.key AND state = '${state}'`)
 
+/**
+ * A payout takes all that is available, so it has the test money that was available then. An unclear
+ * adjustment that takes money may have taken that, so it counts until the operator has decided.
+ */
+const testMoneyPaid = `(
+  SELECT max(test_money) FROM (
+    SELECT kind, reference, sum((change ->> 'available')::bigint) FILTER (
+      WHERE sale.mode = 'set_aside' OR entry.mode = 'set_aside'
+        OR (entry.mode = 'unclear' AND (change ->> 'adjusted')::bigint < 0)
+    ) OVER (ORDER BY at_ms, entry.id) AS test_money
+    FROM state.ledger entry LEFT JOIN state.seller_orders sale ON sale.id = order_id
+    WHERE entry.seller_id = asked.key AND EXISTS (
+      SELECT FROM state.seller_orders WHERE mode = 'set_aside' AND seller_id = asked.key)
+  ) entry JOIN state.payouts
+    ON (run_id, seller_id) = (split_part(entry.reference, '-', 1), asked.key)
+  WHERE kind = 'payout' AND state IN ('open', 'paid') AND test_money > 0)`
+
 export const ledgers: View = {
   keyType: 'bigint',
   keys: ['balances', 'ledger', 'payouts', 'seller_orders'].map(
@@ -46,6 +63,7 @@ export const ledgers: View = {
     payouts: oneRow(
       `SELECT ${payoutsThatAre('open')} AS "inTransit", ${payoutsThatAre('paid')} AS "paidOut"`,
     ),
+    test_money_paid: testMoneyPaid,
   },
 }
 

@@ -31,6 +31,7 @@ export const audited = {
     'is_restored',
     'rebates',
     'disputes',
+    'mode',
   ],
   orderBooks: ['order_id', 'commissions', 'released', 'booked', 'held'],
   booked: ['goods', 'postage', 'commission', 'pending'],
@@ -113,6 +114,8 @@ export type ProductsRecords = {
     readonly latest: SomeAmounts | null
     readonly booked: Audited<Amounts, 'booked'>
     readonly payouts: Pick<Amounts, 'inTransit' | 'paidOut'>
+    /** So much of the test orders that are set aside has gone into payouts. Null: nothing. */
+    readonly test_money_paid: number | null
   }
   /** By id. */
   readonly partnerPayments: {

@@ -4,6 +4,7 @@
  */
 import type { Cluster } from '../cluster/cluster.ts'
 import { replicaGroups } from '../cluster/plan.ts'
+import { modeOfKey } from '../../buyer/purchase/other-mode.ts'
 import { openStripeRecords } from '../../integrations/stripe/records.ts'
 import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
 import type { Difference } from './difference.ts'
@@ -70,7 +71,9 @@ export async function audit(
   const unchecked = `Purchases that were not checked: ${unread}.`
   if (stripe?.failure) skipped.add(`${stripe.failure.message}. ${unchecked}`)
   else if (unread > 0)
-    skipped.add(`Stripe was not asked: STRIPE_SECRET_KEY is not set. ${unchecked}`)
+    skipped.add(
+      `Stripe was not asked: STRIPE_SECRET_KEY is ${stripe ? 'a test key' : 'not set'}. ${unchecked}`,
+    )
   const { terms } = findings
   const sums = { ownShare: ownShareIn(terms), unexplained: unexplainedIn(terms) }
   return {
@@ -97,7 +100,8 @@ export function openSources(cluster: Pick<Cluster, 'config'>) {
   const close = (): void => {
     for (const one of [...groups, ledger, records]) one?.close()
   }
-  return { customers, products, ledger, stripe, currency, decimals, close }
+  const stripeMode = settings && modeOfKey(settings)
+  return { customers, products, ledger, stripe, stripeMode, currency, decimals, close }
 }
 
 async function ledgerFile(ledger: AuditedLedger): Promise<Difference[]> {

@@ -32,6 +32,7 @@ type PurchaseKind =
   | 'order-unpaid'
   | 'line-overpaid'
   | 'order-books'
+  | 'order-mode'
   | 'money-sum'
   | 'store-order'
   | 'undelivered-units'
@@ -46,7 +47,13 @@ type StripeKind = `stripe-${StripeProblem['kind'] | 'checkout'}`
 type ItemKind = 'item-units' | 'item-held' | 'item-in-stores' | 'shelf-promised' | 'shelf-sold'
 
 /** Their subject is the id of a seller. */
-type LedgerKind = 'ledger-entry' | 'balance' | 'ledger-orders' | 'ledger-payouts' | 'payout'
+type LedgerKind =
+  | 'ledger-entry'
+  | 'balance'
+  | 'ledger-orders'
+  | 'ledger-payouts'
+  | 'payout'
+  | 'test-money-paid'
 
 type OtherKind = 'seller-count' | 'buyer-count' | 'replicas' | 'ledger-file' | 'malformed'
 

@@ -37,6 +37,8 @@ const noOwnShare = {
   owedToBuyers: 0,
   /** Postage and debts that are left of purchases and sales that a restore has lost. */
   lostInRestores: 0,
+  /** What the statements of partners have for test orders that are set aside. */
+  testTrades: 0,
 }
 
 export const noTerms = {
@@ -104,15 +106,21 @@ export function termsOfPurchase(books: PurchaseBooks): Terms {
   if (id.startsWith('order:')) return noTerms
   const trades = groups.flatMap((group) => group.trades)
   const booked = groups.flatMap(({ orderBooks }) => orderBooks.map((one) => allOf(one.booked)))
+  const underWay = sum(booked, ({ goods, postage }) => goods + postage)
+  const debtToPartners = sum(trades, ({ side, amount }) => (side === 'buying' ? amount : -amount))
+  if (ordersIn(books).some(({ mode }) => mode === 'set_aside')) {
+    // Its payment was a test. Only what another group has yet to set aside still counts as charged.
+    return addTerms([{ charged: underWay, underWay, debtToPartners, testTrades: -debtToPartners }])
+  }
   const isCharged = payment?.status === 'APPROVED'
   const isLost = parsePurchaseId(id) !== undefined && books.purchase?.state !== 'completed'
   return addTerms([
     {
       charged: isCharged ? payment.amount : 0,
       refunded: isCharged ? sum(payment.refunds, ({ amount }) => amount) + paidElsewhere(books) : 0,
-      debtToPartners: sum(trades, ({ side, amount }) => (side === 'buying' ? amount : -amount)),
+      debtToPartners,
       earlierSales: sum(groups, earlierSalesIn),
-      underWay: sum(booked, ({ goods, postage }) => goods + postage),
+      underWay,
       lostInRestores: isLost ? -stillOwedFor(books) : postageWithoutSale(books),
     },
     ...(isLost ? [] : aheadOfBuyer(books)).map((amount) =>

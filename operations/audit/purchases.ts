@@ -1,10 +1,12 @@
 /** Reads all that the groups and the payment providers have under the id of a purchase. */
 import { parsePurchaseId } from '../../common/ids.ts'
+import { modeOfPayment } from '../../common/ledger/modes.ts'
 import type { CustomersRecords } from '../../db-customers/api.ts'
 import { pageKeysMax } from '../../replication/audit/service.ts'
 import { type GroupBooks, ordersIn, type PurchaseBooks } from './checks/books.ts'
 import { checkoutsAreRecorded } from './checks/checkouts.ts'
 import { overpaidByEarlierReleases } from './checks/lines.ts'
+import { paymentAsRecorded } from './checks/modes.ts'
 import { checkPurchase } from './checks/purchase.ts'
 import { neededAddresses } from './checks/seller-orders.ts'
 import { differencesIn, type Version, versionsIn } from './copies.ts'
@@ -48,8 +50,8 @@ export function purchases(sources: Sources): Subject {
           groups.map(([one]) => one.record),
           sources,
         )
-        const { purchase } = usual.record
-        const paid = await paymentOf({ id, purchase, payment: payments[place] ?? null }, sources)
+        const payment = payments[place] ?? null
+        const paid = await paymentOf({ id, ...usual.record, payment }, sources)
         const unread = { key: id, differences: [], counts: { unread: 1 } }
         looks.push(paid ? lookAt({ id, ...shared, ...paid, wonDisputes }, versions) : unread)
       }
@@ -60,9 +62,14 @@ export function purchases(sources: Sources): Subject {
 
 /** `payment`: what the mock has. Undefined: it may be paid at Stripe, which cannot be read. */
 async function paymentOf(
-  { id, purchase, payment }: Pick<PurchaseBooks, 'id' | 'purchase' | 'payment'>,
-  { stripe }: Sources,
+  { id, purchase, refunds, payment }: Recorded & Pick<PurchaseBooks, 'id' | 'payment'>,
+  { stripe, stripeMode }: Sources,
 ): Promise<Paid | undefined> {
+  const paidIn = purchase?.checkout ? modeOfPayment(purchase.checkout) : undefined
+  if (purchase?.checkout && paidIn && stripeMode && paidIn !== stripeMode) {
+    if (paidIn === 'live') return undefined
+    return { payment: paymentAsRecorded(purchase, refunds), checkoutId: purchase.checkout.id }
+  }
   if (purchase?.checkout) return await stripe?.paymentOf(id, purchase.checkout.id)
   if (stripe === undefined || parsePurchaseId(id) === undefined) return { payment }
   if (purchase === null && payment === null) return await stripe.paymentOf(id, undefined)

@@ -1,4 +1,5 @@
 /** Where the audit reads, and what a subject tells it. */
+import type { Mode } from '../../common/ledger/modes.ts'
 import { pagesFrom } from '../../common/pages.ts'
 import { pageKeysMax } from '../../replication/audit/service.ts'
 import type { PurchaseBooks } from './checks/books.ts'
@@ -14,6 +15,8 @@ export type Sources = {
   readonly ledger: Pick<AuditedLedger, 'references' | 'payments'>
   /** Undefined without its key. */
   readonly stripe?: AuditedStripe | undefined
+  /** That of the key, which sees only the payments of its own mode. */
+  readonly stripeMode?: Mode | undefined
   readonly currency: string
   readonly decimals: number | undefined
 }

@@ -6,6 +6,7 @@ import { pageKeysMax } from '../../replication/audit/service.ts'
 import type { Denomination } from './checks/books.ts'
 import { checkHolds, checkItem, checkStore } from './checks/items.ts'
 import { checkEntry, checkLedger } from './checks/money.ts'
+import { isOverdrawn, testMoneyPaid } from './checks/modes.ts'
 import { checkBuyer, checkSeller } from './checks/people.ts'
 import { differencesIn, versionsIn } from './copies.ts'
 import type { Differences } from './difference.ts'
@@ -52,7 +53,13 @@ function ledgersOf(group: GroupViews, money: Denomination): Subject[] {
     }),
     byKey(group, 'ledgers', {
       noun: 'ledger',
-      check: (seller, record) => checkLedger(seller, record, money),
+      *check(seller, record) {
+        yield* checkLedger(seller, record, money)
+        if (isOverdrawn(record)) yield* testMoneyPaid(seller, record, money)
+      },
+      *note(seller, record) {
+        if (!isOverdrawn(record)) yield* testMoneyPaid(seller, record, money)
+      },
       termsOf: (seller_id, { balance }) => termsOfSeller({ seller_id, totals: balance ?? {} }),
       atOnce: ledgersAtOnce,
     }),
@@ -69,6 +76,8 @@ type Records = CustomersRecords & ProductsRecords
 type Checking<Found> = {
   readonly noun: string
   readonly check?: (key: number, record: Found) => Differences
+  /** Finds what was wrong once, and needs nothing now. */
+  readonly note?: (key: number, record: Found) => Differences
   readonly idOf?: (key: number, record: Found) => string | undefined
   readonly termsOf?: (key: number, record: Found) => Terms
   readonly isCounted?: false
@@ -87,6 +96,7 @@ function byKey<View extends keyof Records>(
   const {
     noun,
     check,
+    note,
     idOf,
     termsOf,
     isCounted,
@@ -101,8 +111,10 @@ function byKey<View extends keyof Records>(
     ]
     const counts = isCounted === false ? {} : { [view]: 1 }
     const differences = differencesIn([versions], checked, { noun, subject })
-    const terms = isMalformed(differences) ? undefined : termsOf?.(Number(key), versions[0].record)
-    return { key, counts, differences, terms }
+    if (isMalformed(differences)) return { key, counts, differences }
+    const usual = [Number(key), versions[0].record] as const
+    const notes = [...(note?.(...usual) ?? [])]
+    return { key, counts, differences, notes, terms: termsOf?.(...usual) }
   }
   return {
     pages: () => keysOf([[group, view]], order),

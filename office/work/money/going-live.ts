@@ -7,7 +7,7 @@ import { type Mode, modeOfPayment } from '../../../common/ledger/modes.ts'
 import type { Money } from '../../../common/money.ts'
 import { partnerOfReservation } from '../../../common/trades.ts'
 import type { ProductGroup, UnsortedMoney__Output } from '../../../db-products/api.ts'
-import { isLive, isTestKey } from '../../../integrations/stripe/config.ts'
+import { hasLiveKey, isLive, paymentModeOf } from '../../../integrations/stripe/config.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
 import type { AccountNameBody } from '../../api/bodies.ts'
@@ -61,12 +61,9 @@ export async function goLive(call: OfficeCall): Promise<LiveReport> {
 /** Before a run, or its file. Only a demo pays test money out. PAYOUT_REFUSED. */
 export async function keepTestMoneyOut(call: OfficeCall): Promise<void> {
   const { config } = call.office
-  const hasLiveKey = config.stripe !== undefined && !isTestKey(config.stripe.secretKey)
   const inTestMode = `This marketplace is in test mode, so it pays nobody. ${guide}`
-  if (config.isPublic && config.paymentProvider !== 'none' && !isLive(config)) {
-    throw refusal(inTestMode)
-  }
-  if (!config.isPublic && !hasLiveKey && !(await readSums(call)).isLive) return
+  if (paymentModeOf(config) === 'test') throw refusal(inTestMode)
+  if (!config.isPublic && !hasLiveKey(config) && !(await readSums(call)).isLive) return
   if (!(await sortMoney(call)) && config.isPublic) throw refusal(inTestMode)
 }
 

@@ -42,7 +42,7 @@ export function* booksFitOrders(books: PurchaseBooks): Differences {
     for (const order of sellerOrders) {
       const own = orderBooks.find(({ order_id }) => order_id === order.id)
       if (own === undefined) continue
-      const worth = allOf(worthOf(order, own))
+      const worth = allOf(order.mode === 'set_aside' ? {} : worthOf(order, own))
       for (const { name, facts, texts } of unequalAmounts(allOf(own.booked), worth, books)) {
         yield {
           kind: 'order-books',

@@ -3,6 +3,7 @@ import type { Difference, Differences } from '../difference.ts'
 import type { PurchaseBooks } from './books.ts'
 import { linesRepayTheirCost, refundedHasReachedBuyer } from './lines.ts'
 import { booksFitOrders, purchaseIsExplained } from './money.ts'
+import { modesFitPayment } from './modes.ts'
 import {
   amountsFitRefunds,
   noRefundStaysDue,
@@ -41,6 +42,7 @@ const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
   ordersFitSales,
   ordersAddUp,
   booksFitOrders,
+  modesFitPayment,
   openOrdersHaveAddresses,
   ordersAreRefunded,
   amountsFitRefunds,
