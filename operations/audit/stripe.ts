@@ -94,8 +94,8 @@ export class AuditedStripe {
     }))
   }
 
-  #noteUnrecorded({ reference, checkoutId, payment }: ListedPayment): void {
-    if (payment?.status === 'VOIDED') return
+  #noteUnrecorded({ reference, checkoutId, payment, isInDoubt }: ListedPayment): void {
+    if (isInDoubt || payment?.status === 'VOIDED') return
     this.#unrecorded.set(reference, [...(this.#unrecorded.get(reference) ?? []), checkoutId])
   }
 
