@@ -22,6 +22,7 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { withoutBackups } from './config/backups.ts'
 import { type ClusterConfig, clusterConfig } from './config.ts'
 import { type ClusterDirectory, ownDirectory, openDirectory } from './directory.ts'
+import { refuseCopy } from './directory/copy.ts'
 import { madeWith, shapeOfSharing } from './directory/made-with.ts'
 import {
   applyMemberChanges,
@@ -151,7 +152,14 @@ export function newCluster(dataDir: string | undefined, shape: Partial<ClusterSh
       ? productGroups === undefined
       : Object.keys(others).length === 0 && !(isPortals(name) && portals !== undefined)
   const fromEnvironment = addressVariables.filter(isFree)
-  return loadCluster(directory, settings, { fromEnvironment, secret: () => directory.secret() })
+  const secret = (): string => directory.secret()
+  return unlessCopy(loadCluster(directory, settings, { fromEnvironment, secret }))
+}
+
+/** For whatever starts processes, or acts for the marketplace. Throws UsageError. */
+function unlessCopy(cluster: Cluster): Cluster {
+  refuseCopy(cluster.directory, cluster.config)
+  return cluster
 }
 
 /** An added member has the address that it was given. The one that its id suggests may be taken. */
@@ -200,7 +208,7 @@ export function joinedCluster(dataDir: string | undefined): Cluster {
   Then, on each machine:  set it as CLUSTER_SECRET, in the environment or in .env`)
   }
   const fromFile = directory.recordedEnvironment()[fromFileKey]?.split(',') ?? []
-  return knownCluster(directory, secret, { forgotten: fromFile })
+  return unlessCopy(knownCluster(directory, secret, { forgotten: fromFile }))
 }
 
 export function isOnOneMachine({ config }: Pick<Cluster, 'config'>): boolean {
@@ -235,7 +243,7 @@ export function operatorCluster(dataDir: string | undefined, tolerates?: Toleran
   refuseUnfinishedRestore(cluster.directory)
   const part = parsePart(cluster.config.clusterSecret)
   if (part !== undefined) throw new PartialSecretError(part)
-  return cluster
+  return unlessCopy(cluster)
 }
 
 /** For `doctor`, which also works before the first start. */
@@ -297,7 +305,7 @@ function loadCluster(
 
 /**
  * What the command that has loaded `cluster` would load with the environment `given`. It creates no
- * secret. Throws ConfigError and MemberChangesError.
+ * secret. Throws ConfigError, MemberChangesError and UsageError.
  */
 export function withSettings(cluster: Cluster, given: Environment): Cluster {
   const { directory, config, source } = cluster
@@ -308,7 +316,7 @@ export function withSettings(cluster: Cluster, given: Environment): Cluster {
   }
   const fromEnvironment = source?.fromEnvironment ?? []
   const next = { given: environmentIn(directory, given), settings, fromEnvironment }
-  return clusterFrom(directory, next, () => directory.readSecret() ?? '')
+  return unlessCopy(clusterFrom(directory, next, () => directory.readSecret() ?? ''))
 }
 
 /** For a restore. Addresses in `given` come before those of `shape`. Throws ConfigError. */
