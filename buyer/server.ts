@@ -12,6 +12,7 @@ import { readRecipients } from '../roles/server/order-bodies.ts'
 import { createShopApp, openShopProcess, serveShop } from '../roles/server/process.ts'
 import { buyerConfig, invalidRulesNote, mailServerProblem } from './config.ts'
 import { eraseDeletedAccounts } from './deletion/loop.ts'
+import { watchAvailability } from './purchase/availability.ts'
 import { createBoughtTogether } from './purchase/bought-together.ts'
 import { createBuy } from './purchase/buy.ts'
 import { createCheckout } from './purchase/checkout.ts'
@@ -80,6 +81,7 @@ const ports: Ports = {
   reservations: reservations(shop.productGroups, consortium, config.currencyDecimals, addressOf),
   payments: watched.payments,
   hosted: hosted?.payments,
+  isPaymentDown: watchAvailability(watched.payments, clock),
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),
   boughtTogether: createBoughtTogether(groups.products),
   tellOperator: (purchaseId, details) =>

@@ -104,6 +104,12 @@ const outOfReach: PurchaseFailure = {
   message: 'Some of these items cannot be reached at the moment; nothing was charged.',
 }
 
+const noPayments: PurchaseFailure = {
+  code: 'PURCHASE_ABANDONED',
+  message:
+    'Payments do not work at the moment. Nothing was charged, and your cart is kept. Try again later.',
+}
+
 function atOwners<T>(context: Context, call: (attempt: Deadline) => Promise<T>): Promise<T> {
   const work = context.retry(call)
   // If the only owner is slow, more purchases at once would not help.
@@ -117,6 +123,10 @@ async function begin(purchase: Purchase, context: Context): Promise<Step | 'lost
     // Nothing is held yet, unless another server was here before. So the cart need not stay locked.
     return { to: purchase.claim === 1 ? 'failed' : 'releasing', failure: outOfReach }
   }
+  // Under a later claim, another server may have used the card already.
+  const isUntouched = context.card !== undefined && purchase.claim === 1
+  if (isUntouched && (await context.ports.isPaymentDown?.()))
+    return { to: 'failed', failure: noPayments }
   // Nobody should wait, with money held on the card, for what is sold out already.
   const mustWait =
     context.queue && (await context.ports.reservations.seemInStock(purchase, context.deadline))

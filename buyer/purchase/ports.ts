@@ -301,6 +301,8 @@ export type Ports = Providers & {
   screen(purchase: Purchase, deadline: Deadline): Promise<Verdict | undefined>
   /** What is known right now. If nothing is, it starts to find out, for the next call. */
   boughtTogether(purchase: Purchase): readonly Suggestion[]
+  /** Whether a call with a card would fail now. Without it, every purchase tries. */
+  isPaymentDown?(): Promise<boolean>
   /** For what only a person can set right. `details` are not for buyers or sellers. */
   tellOperator(purchaseId: string, details: string): void
   readonly clock: Clock
