@@ -4,7 +4,8 @@ import { addClusterCommand } from '../cluster/flags.ts'
 
 const help = `
 It changes nothing, and trade goes on meanwhile. See docs/operating/audit.md.
-Exit codes: 0 no difference, 5 differences, 7 a group or a payment provider does not answer.`
+Exit codes: 0 no difference, 5 differences, 7 none, but something was skipped: a replica, a partner
+or a payment provider does not answer.`
 
 export function addAuditCommand(program: Command): void {
   addClusterCommand(program, 'audit', 'check that payments, purchases, balances and stock agree')

@@ -36,6 +36,18 @@ export function statements(
 
 async function compare(home: Home, key: string, skip: (sentence: string) => void): Promise<Look> {
   const [partner = '', month = ''] = key.split(' ')
+  if (![...home.partners, ...(home.paused ?? [])].some(({ name }) => name === partner)) {
+    // No later audit could ask it either, so this must not keep all of them incomplete.
+    const sentence = `${partner} is no longer a partner, so its list for ${month} cannot be compared.`
+    const note: Difference = {
+      kind: 'partner-statement',
+      subject: partner,
+      part: month,
+      facts: { month },
+      sentence,
+    }
+    return { key, counts: {}, differences: [], notes: [note] }
+  }
   const { problem, differences } = await readStatement(home, partner, month).catch((error) => {
     if (error instanceof AppError) return { problem: error.message, differences: [] }
     throw error

@@ -8,8 +8,8 @@ import { say } from '../../roles/cli/output.ts'
 
 const help = `
 It never gives back money for goods that may have been delivered. See docs/operating/salvage.md.
-Exit codes: 0 done, 2 refused, 5 something is left to you, 7 a group or a payment provider does
-not answer.`
+Exit codes: 0 done, 2 refused, 5 something is left to you, 7 a replica, a partner or a payment
+provider does not answer.`
 
 export function addSettleCommand(program: Command): void {
   addClusterCommand(program, 'settle', 'after a restore: make purchases, stock and payments agree')
@@ -25,12 +25,13 @@ export function addSettleCommand(program: Command): void {
       const { withPresentMembers } = await import('../cluster/groups/present.ts')
       try {
         const cluster = await withPresentMembers(operatorCluster(dataDir))
-        const { named } = await settle(cluster, {
+        const { named, skipped } = await settle(cluster, {
           json,
           unwanted,
           isRecorded: true,
         })
-        process.exitCode = named.length > 0 ? exitCodes.conflict : exitCodes.ok
+        const ofRest = skipped.length > 0 ? exitCodes.unavailable : exitCodes.ok
+        process.exitCode = named.length > 0 ? exitCodes.conflict : ofRest
       } catch (error) {
         if (!(error instanceof AppError)) throw error
         say(error.message)

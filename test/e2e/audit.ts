@@ -17,7 +17,9 @@ export async function auditOf(cluster: Running): Promise<AuditReport> {
   const { status, stdout, stderr } = await command(cluster, 'audit', '--json')
   expect(stderr).toBe('')
   const report: AuditReport = JSON.parse(stdout)
-  expect(status).toBe(report.differences.length === 0 ? 0 : 5)
+  const isSkipping = report.skipped.length > 0
+  expect(report.isComplete).toBe(!isSkipping)
+  expect(status).toBe(report.differences.length > 0 ? 5 : isSkipping ? 7 : 0)
   return report
 }
 
