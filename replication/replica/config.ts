@@ -43,6 +43,8 @@ export function replicaConfig(read: ConfigReader) {
      * for one replica to use, instead of one that it starts.
      */
     databaseUrl,
+    /** The engine `postgres` starts although its primary waits for none of its standbys. */
+    databaseMayLoseWrites: read.oneOf('DATABASE_MAY_LOSE_WRITES', ['no', 'yes'], 'no') === 'yes',
     /** How often replicas compare all their rows at once; 0: never. Undefined: within a budget. */
     groupCheckIntervalMs:
       read.optional('GROUP_CHECK_INTERVAL_MS') === undefined

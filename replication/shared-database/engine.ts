@@ -4,6 +4,7 @@
  */
 import type { Client } from 'pg'
 import type { Primary } from '../../platform/postgres/primary.ts'
+import { refuseAsynchronous } from '../../platform/postgres/external/standbys.ts'
 import { noCommittedRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { openSharedPostgres, type SharedPostgres } from '../../platform/postgres/shared-postgres.ts'
 import { hasTraces } from '../../platform/observability/traces.ts'
@@ -166,6 +167,9 @@ async function connect<Body extends { readonly type: string }, M>(
       } else if (!isAlone) {
         // Others may still use the tables of another version.
         return false
+      } else if (!config.databaseMayLoseWrites) {
+        // Only when tables are made or changed: a restart during a failover must not be refused.
+        await refuseAsynchronous(client)
       }
       await identity.check(client)
       if (isAlone) await SharedStateMachine.prepare(client, application)

@@ -7,11 +7,11 @@ import { requireUsable } from '../replica-lock.ts'
 import type { UrlTarget } from './client.ts'
 import { describeHost, readUrl } from './parameters.ts'
 import { requireSessions } from './pooler.ts'
+import { type Replication, readReplication } from './standbys.ts'
 
 export type Inspected = {
   readonly host: string
-  /** Whether the primary waits for a standby before it confirms a commit. */
-  readonly isSynchronous: boolean
+  readonly replication: Replication
   readonly hasTimeline: boolean
 }
 
@@ -32,8 +32,9 @@ export async function inspectShared(
     const { target, host, timeline } = await findPrimary(search, signal)
     // Without a prefix, only a database of its own is where the tables will be.
     const isHome = target.schemaPrefix !== undefined || target.database?.endsWith(`_${group}`)
-    const isSynchronous = await inspect(target, isHome === true)
-    found.push({ host, isSynchronous, hasTimeline: timeline !== undefined })
+    await inspect(target, isHome === true)
+    const replication = await briefly(target, runtimeName, readReplication)
+    found.push({ host, replication, hasTimeline: timeline !== undefined })
   }
   return found[0] as Inspected
 }
@@ -53,18 +54,15 @@ export async function inspectOwn(url: string): Promise<string> {
 const ownIt = 'The user of DATABASE_URL must own the database'
 
 const factsSql = `
-  SELECT current_setting('synchronous_standby_names') <> '' AS synchronous,
-         has_database_privilege(current_database(), 'CREATE') AS may_fill,
+  SELECT has_database_privilege(current_database(), 'CREATE') AS may_fill,
          current_database() AS name`
 
-/** Resolves with whether it replicates synchronously. */
-async function inspect(target: UrlTarget, isHome: boolean): Promise<boolean> {
+async function inspect(target: UrlTarget, isHome: boolean): Promise<void> {
   await requireSessions(target, runtimeName)
-  return await briefly(target, runtimeName, async (client) => {
-    const { synchronous, may_fill, name } = (await client.query(factsSql)).rows[0]
-    if (!isHome) return synchronous
+  if (!isHome) return
+  await briefly(target, runtimeName, async (client) => {
     await requireUsable(client)
+    const { may_fill, name } = (await client.query(factsSql)).rows[0]
     if (!may_fill) throw new UnusableDatabase(`${ownIt} ${name}, or have CREATE on it`)
-    return synchronous
   })
 }

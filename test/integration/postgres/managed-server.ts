@@ -33,6 +33,7 @@ export type ManagedServer = {
 /** The roles `by_…` have another method of authentication. */
 const hba = `
 local all agora trust
+local replication agora trust
 local all all scram-sha-256
 hostssl all by_trust 127.0.0.1/32 trust
 hostssl all by_password 127.0.0.1/32 password

@@ -3,6 +3,7 @@ import { createPrivateKey } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
+import pg from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { checkSharedDatabase } from '../../../operations/doctor/shared-database.ts'
 import { databaseProblems } from '../../../operations/cluster/preflight/database-problems.ts'
@@ -44,6 +45,47 @@ const configOf = (databaseUrl: string, engine: 'postgres' | 'replicas' = 'postgr
 })
 const databasesLike = (name: string) =>
   server.run(`SELECT datname FROM pg_database WHERE starts_with(datname, '${name}') ORDER BY 1`)
+
+describe('a primary', () => {
+  /** An ordinary role sees no more of a standby than such a connection. */
+  async function connectSender(name: string, replication = 'true'): Promise<void> {
+    const where = { host: server.folder, port: server.port, user: 'agora', database: 'template1' }
+    const sender = new pg.Client({ ...where, application_name: name, ...{ replication } })
+    await sender.connect()
+    onTestFinished(() => sender.end())
+  }
+  const urlOf = () => `${shop}?sslrootcert=${server.folder}/ca.pem`
+  const problems = (more = {}) =>
+    databaseProblems({ ...configOf(urlOf()), ...more }, { patienceMs: 0 })
+
+  it('that is alone, or only feeds backups and subscribers, is accepted', async () => {
+    expect(await problems()).toEqual([])
+    await connectSender('pg_basebackup')
+    await connectSender('reports', 'database')
+    expect(await problems()).toEqual([])
+  })
+
+  it('that waits for none of its standbys is refused, unless that is accepted by name', async () => {
+    await connectSender('db2')
+    expect(await problems()).toEqual([expect.stringContaining('DATABASE_MAY_LOSE_WRITES=yes')])
+    expect(await checkSharedDatabase(configOf(urlOf()), 60_000)).toMatchObject([{ level: 'error' }])
+    expect(await problems({ databaseMayLoseWrites: true })).toEqual([])
+    const settings = { PRODUCTS_ENGINE: 'postgres', DATABASE_URL: urlOf() }
+    await expect(startThree('products', settings)).rejects.toThrow('waits for none')
+  })
+
+  it('that makes a standby synchronous meanwhile is accepted', async () => {
+    await connectSender('db2')
+    const waitFor = async (names: string): Promise<void> => {
+      await server.run(`ALTER SYSTEM SET synchronous_standby_names = '${names}'`)
+      await server.run('SELECT pg_reload_conf()')
+    }
+    onTestFinished(() => waitFor(''))
+    const checked = databaseProblems(configOf(urlOf()), { patienceMs: 60_000 })
+    await waitFor('db2')
+    expect(await checked).toEqual([])
+  })
+})
 
 describe('an ordinary role', () => {
   it('runs both groups in the one database that it owns, and finds them there again', async () => {
