@@ -1,5 +1,5 @@
 /** The duty that mails the operator. It connects a Notifier to the cluster and the mail server. */
-import { existsSync } from 'node:fs'
+import { accessSync, constants } from 'node:fs'
 import { uptime } from 'node:os'
 import { unlessOutage } from '../../../common/deadline.ts'
 import { automaticOperator } from '../../../office/work/audit-log.ts'
@@ -68,11 +68,16 @@ export async function tellOfFailedStart(cluster: Cluster, text: string): Promise
 }
 
 /**
- * An email is sent only once it is recorded. If the data directory is what the start lacks, the
+ * An email is sent only once it is recorded. If the data directory cannot be written, the
  * record goes into the folder that systemd keeps for the service between its attempts.
  */
 function folderOfMemory(dataDir: string): string {
-  return existsSync(dataDir) ? dataDir : (process.env.RUNTIME_DIRECTORY ?? dataDir)
+  try {
+    accessSync(dataDir, constants.W_OK)
+    return dataDir
+  } catch {
+    return process.env.RUNTIME_DIRECTORY ?? dataDir
+  }
 }
 
 type Parts = { readonly office: Office; readonly route: Route; readonly signal: AbortSignal }

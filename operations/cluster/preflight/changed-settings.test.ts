@@ -45,6 +45,7 @@ describe('under up', () => {
     [{ ADMIN_PORTALS: '127.0.0.1:4990' }, 'ADMIN_PORTALS cannot change while'],
     [{ PRODUCT_DBS: '0-127.0.0.1:6180' }, './agora members does that'],
     [{ NODE_OPTIONS: '--max-old-space=512' }, 'does not start with these NODE_OPTIONS'],
+    [{ NODE_OPTIONS: '--max-old-space-size=16' }, 'limits the heap to 16 MiB'],
     [{ DATA_DIR: '/elsewhere' }, 'DATA_DIR cannot change while'],
     [{ PICTURES_S3_URL: 'http://127.0.0.1:1/pictures' }, 'PICTURES_S3_ACCESS_KEY'],
   ])('a restart is refused with %o', async (change, reason) => {

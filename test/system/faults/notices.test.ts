@@ -99,3 +99,19 @@ it('a start that fails is told, and once however often it is repeated', async ()
     { to, subject: 'Agora: 1 failed start', text: expect.stringContaining(String(port)) },
   ])
 })
+
+it.each(['COMMISSION_PERCENT 12', 'COMMISSION_PERCENT=12%', 'CURRENCY=Euro', 'BUYER_SERVERS=shop'])(
+  'a start that fails for the line %s is told once, too',
+  async (line) => {
+    rmSync(join(cluster.directory.path, 'notices.json'))
+    const known = mailbox.mails.length
+    writeEnv(to)
+    writeFileSync(join(home, '.env'), `${line}\n`, { flag: 'a' })
+    for (const words of [['up'], ['up'], ['start-server-group', 'buyer']]) {
+      expect(await agora(...words)).toMatchObject({ code: 2 })
+    }
+    expect(mailbox.mails.slice(known)).toMatchObject([
+      { to, subject: 'Agora: 1 failed start', text: expect.stringMatching(/\.env,\sline\s\d+/) },
+    ])
+  },
+)

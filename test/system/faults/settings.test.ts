@@ -84,7 +84,8 @@ describe('under up', needs(linux), () => {
     }
     set({})
     const flags = '--customers 3 --products 3 --sellers 1 --buyers 2 --portals 1'.split(' ')
-    cluster = await startCluster({ flags, version: home, environment: ofShell })
+    const environment = { ...ofShell, NODE_OPTIONS: undefined }
+    cluster = await startCluster({ flags, version: home, environment })
   })
   afterAll(async () => {
     await cluster?.remove()
@@ -149,6 +150,8 @@ describe('under up', needs(linux), () => {
     [{ CLUSTER_SECRET: 'a-secret-that-is-new' }, 'CLUSTER_SECRET cannot change while Agora runs'],
     [{ PRODUCT_GROUPS: '2' }, 'PRODUCT_GROUPS cannot change while Agora runs'],
     [{ ITEMS_MAX: 'many' }, 'ITEMS_MAX is "many"'],
+    [{ commission_percent: '12' }, 'if you mean COMMISSION_PERCENT'],
+    [{ NODE_OPTIONS: '--max-old-space-size=16' }, 'limits the heap to 16 MiB'],
   ])('nothing is stopped or started with %o', async (wrong, reason) => {
     const before = pids()
     writeEnv(home, { ...settings, ...wrong })
@@ -192,10 +195,46 @@ describe('under up', needs(linux), () => {
     expect((await agora('status')).out).not.toContain('.env')
   })
 
-  it('a restart names a line that is no assignment', async () => {
-    writeFileSync(join(home, '.env'), 'COMMISSION_PERCENT 5\n', { flag: 'a' })
-    expect(await succeed('restart', 'seller-0')).toContain('write COMMISSION_PERCENT=value')
-    set({})
+  it.each(['COMMISSION_PERCENT 12', 'COMMISSION_PERCENT=12%'])(
+    '%s stops a restart, but not status and backup',
+    async (line) => {
+      const before = pids()
+      writeFileSync(join(home, '.env'), `${line}\n`, { flag: 'a' })
+      onTestFinished(() => set({}))
+      for (const words of ['restart seller-0', 'restart --rolling', 'wipe products-2']) {
+        const { code, said } = await agora(...words.split(' '))
+        expect(said).toContain('COMMISSION_PERCENT')
+        expect(code).not.toBe(0)
+      }
+      expect(pids()).toEqual(before)
+      expect(await succeed('status')).toMatch(/line \d+: .*COMMISSION_PERCENT/)
+      await succeed('backup', join(temporaryFolder(), 'backup.gz'))
+    },
+  )
+
+  it('a process that does not stay up fails its restart, and gets its former settings', async () => {
+    // It ends half a second after it has begun to listen.
+    const hook = join(temporaryFolder(), 'hook.cjs')
+    writeFileSync(
+      hook,
+      `const { prototype } = require('net').Server
+      const { listen } = prototype
+      prototype.listen = function (...given) {
+        setTimeout(() => process.exit(1), 500)
+        return listen.apply(this, given)
+      }`,
+    )
+    const untouched = cluster.process('buyer-1').pid
+    writeEnv(home, { ...settings, NODE_OPTIONS: `--require=${hook}` })
+    onTestFinished(() => set({}))
+    for (const words of ['restart buyer-0', 'restart --rolling buyers']) {
+      const { code, said } = await agora(...words.split(' '))
+      expect(said).toMatch(/buyer-0 has not stayed up.*It runs with its former settings/s)
+      expect(code).toBe(1)
+      expect(variablesOf('buyer-0')).not.toHaveProperty('NODE_OPTIONS')
+      expect(await allows(cluster.report.buyers[0], 'https://new.example')).toBe(true)
+    }
+    expect(cluster.process('buyer-1').pid).toBe(untouched)
   })
 
   it('a new secret works after a change of members, a wipe and a kill', async () => {
