@@ -137,6 +137,8 @@ export type DueMailsBody = z.infer<typeof dueMails>
 export type OfficeSettings = Omit<SiteSettings, 'deskUrl' | 'shopUrl'> & {
   /** False: the first one has yet to be made, on the command line. */
   readonly hasOperators: boolean
+  /** Then operators need one-time codes to move it. */
+  readonly hasRealMoney: boolean
   readonly paymentProvider: PaymentProvider
   readonly shopUrl: string | null
   readonly deskUrl: string | null

@@ -7,21 +7,28 @@ import { invalid } from '../../platform/http/route.ts'
 import { unkeyedContext } from '../../roles/server/groups.ts'
 import { newToken, tokenHash } from '../../roles/server/sessions.ts'
 import * as operations from '../api/operations/operators.ts'
-import type { Office } from '../work/office.ts'
+import type { Office, OfficeCall } from '../work/office.ts'
 import * as work from '../work/operators.ts'
 import { listActions } from '../work/audit-log.ts'
 import { newTotpSecret, removeTotp, requireCode, turnOnTotp } from '../work/totp.ts'
+import { isSetupCode } from '../work/totp-setup.ts'
 import { operatorSessionOf } from './gate.ts'
 import { createPasswordCheck, type PasswordCheck } from './password-check.ts'
+import type { HasRealMoney } from './real-money.ts'
 import type { Routes } from './routes.ts'
 
 const SESSION_SECONDS = 12 * 3_600
 
-export function addOperatorRoutes(api: Api, route: Routes, office: Office): void {
+export function addOperatorRoutes(
+  api: Api,
+  route: Routes,
+  office: Office,
+  hasRealMoney: HasRealMoney,
+): void {
   const checkPassword = createPasswordCheck(office)
   addLogin(api, office, checkPassword)
   addOwnAccount(route, checkPassword)
-  addOwnTotp(route, checkPassword)
+  addOwnTotp(route, checkPassword, hasRealMoney)
   addOthers(route)
 }
 
@@ -65,13 +72,15 @@ function addOwnAccount(route: Routes, checkPassword: PasswordCheck): void {
   })
 }
 
-function addOwnTotp(route: Routes, checkPassword: PasswordCheck): void {
+function addOwnTotp(route: Routes, checkPassword: PasswordCheck, hasRealMoney: HasRealMoney): void {
   route(operations.newTotpSecret, newTotpSecret)
   route(operations.turnOnTotp, async (call, input) => {
-    const { password, ...totp } = input.body
+    const { password, setupCode = '', ...totp } = input.body
     const checkedHash = await checkPassword(input, { username: call.operator, password })
     if (checkedHash === undefined) throw new AppError('WRONG_PASSWORD')
-    const own = operatorSessionOf(input.request).tokenHash
+    const { operator, tokenHash: own } = operatorSessionOf(input.request)
+    // With codes, it is a repeat or will be refused. The setup code of a repeat may have expired.
+    if (!operator.hasTotp && (await hasRealMoney())) requireSetupCode(call, setupCode)
     return await turnOnTotp(call, totp, { tokenHash: own, checkedHash })
   })
   route(operations.turnOffTotp, async (call, input) => {
@@ -82,6 +91,13 @@ function addOwnTotp(route: Routes, checkPassword: PasswordCheck): void {
     const own = operatorSessionOf(input.request).tokenHash
     return await removeTotp(call, call.operator, { tokenHash: own, checkedTotp })
   })
+}
+
+function requireSetupCode({ office, operator: username }: OfficeCall, code: string): void {
+  const { clusterSecret } = office.config
+  if (isSetupCode(code, { username, clusterSecret }, Date.now())) return
+  const message = `must be a recent code from ./agora operators allow-totp ${username}`
+  throw invalid([{ path: 'setupCode', message }])
 }
 
 function addOthers(route: Routes): void {

@@ -16,7 +16,9 @@ import { hostReached } from '../../platform/http/listen-address.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
+import { askPaymentMode } from '../../roles/server/payment-mode.ts'
 import { groupsReadiness } from '../../roles/server/readiness.ts'
+import { createSettings } from '../../roles/server/settings.ts'
 import { BANK_FILE_MAX_BYTES } from '../api/money/words.ts'
 import { enterBankFile } from '../api/operations/lock.ts'
 import { changeFrontPage, setLegalPage, setLogo } from '../api/operations/settings.ts'
@@ -35,6 +37,7 @@ import { addProblemRoutes } from './money/problems.ts'
 import { addOperatorRoutes } from './operators.ts'
 import { addPartnerRoutes, type OwnPlace } from './partners.ts'
 import { addPurchaseRoutes } from './purchases.ts'
+import { watchRealMoney } from './real-money.ts'
 import { routesOf } from './routes.ts'
 import { addSettingsRoutes } from './settings.ts'
 import { officeOrigins, serveSite } from './site.ts'
@@ -129,14 +132,20 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
     isForOperators: true,
     admit: gate(office),
   }
+  const settings = createSettings(
+    // A function, so that the client is made only when somebody asks.
+    { getSettings: (...call) => office.customers.getSettings(...call) },
+    { ...config, paymentMode: () => askPaymentMode(config) },
+  )
+  const hasRealMoney = watchRealMoney(config, settings)
   return createHttpApp(http, (app) => {
     app.use((_request, response, next) => {
       response.setHeader('Currency-Decimals', config.currencyDecimals)
       next()
     })
     const api = createApi(app, { title: 'Agora for operators', version: '1', description })
-    const routes = routesOf(api, office)
-    addOperatorRoutes(api, routes, office)
+    const routes = routesOf(api, office, hasRealMoney)
+    addOperatorRoutes(api, routes, office, hasRealMoney)
     addOverviewRoutes(routes, ({ host }) => {
       // The cluster page listens at the same further address.
       const reached = hostReached(address.alsoAt, host) ?? '127.0.0.1'
@@ -155,7 +164,7 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
     addSettingsRoutes(routes)
     addPartnerRoutes(routes, options)
     api.serveDocs()
-    serveSite(app, office)
+    serveSite(app, office, { settings, hasRealMoney })
   })
 }
 

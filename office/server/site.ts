@@ -5,13 +5,14 @@ import { AppError } from '../../common/errors.ts'
 import { type HostPort, isLoopback } from '../../common/host-port.ts'
 import { hostReached } from '../../platform/http/listen-address.ts'
 import { type Page, servePages } from '../../platform/http/pages/pages.ts'
-import { createSettings } from '../../roles/server/settings.ts'
+import type { Settings } from '../../roles/server/settings.ts'
 import { serveLogo } from '../../roles/server/site/logo.ts'
 import { servePictures } from '../../roles/server/site/pictures.ts'
 import { originAt, originLists, othersThan } from '../../roles/server/site/site.ts'
 import type { OfficeSettings } from '../api/marketplace-bodies.ts'
 import type { OfficeConfig } from '../config.ts'
 import type { Office } from '../work/office.ts'
+import type { HasRealMoney } from './real-money.ts'
 
 const READ_TIMEOUT_MS = 2_000
 
@@ -20,20 +21,19 @@ export function officeOrigins(config: OfficeConfig): string[][] {
   return originLists(config, config.officeServers)
 }
 
-export function serveSite(app: Express, office: Office): void {
+type Known = { readonly settings: Settings; readonly hasRealMoney: HasRealMoney }
+
+export function serveSite(app: Express, office: Office, known: Known): void {
   const { config } = office
   const { currency, currencyDecimals } = config
   // Functions, so that the clients are made only when somebody asks.
   servePictures(app, { getPicture: (...call) => office.products.getPicture(...call) })
   serveLogo(app, { getLogo: (...call) => office.customers.getLogo(...call) })
-  const current = createSettings(
-    { getSettings: (...call) => office.customers.getSettings(...call) },
-    config,
-  )
   servePages(app, 'office', async (request): Promise<Page> => {
-    const [{ categoryNames, front: _, ...brand }, hasOperators] = await Promise.all([
-      current.current(READ_TIMEOUT_MS),
+    const [{ categoryNames, front: _, ...brand }, hasOperators, hasRealMoney] = await Promise.all([
+      known.settings.current(READ_TIMEOUT_MS),
       mayHaveOperators(office),
+      known.hasRealMoney(),
     ])
     const otherServers = othersThan(request.get('Host') ?? '', officeOrigins(config))
     const settings: OfficeSettings = {
@@ -43,6 +43,7 @@ export function serveSite(app: Express, office: Office): void {
       brand,
       otherServers,
       hasOperators,
+      hasRealMoney,
       shopUrl: config.siteUrls.buyer[0] ?? siteAt(config, config.buyerServers, request),
       deskUrl: config.siteUrls.seller[0] ?? siteAt(config, config.sellerServers, request),
       paymentProvider: config.paymentProvider,

@@ -75,7 +75,7 @@ export async function requireCode(call: CodeCall, code: string | undefined): Pro
 /** Ends the caller's other sessions. WRONG_TOTP_CODE; ILLEGAL_TRANSITION if they have codes. */
 export async function turnOnTotp(
   call: OfficeCall,
-  { totpSecret, totpCode }: Omit<requests.TotpOnRequest, 'password'>,
+  { totpSecret, totpCode }: Omit<requests.TotpOnRequest, 'password' | 'setupCode'>,
   proof: { readonly tokenHash: Buffer; readonly checkedHash: string },
 ): Promise<OperatorBody> {
   const { customers, config } = call.office

@@ -89,6 +89,13 @@ function addOperatorCommands(parent: Command): void {
     )
   addOfficeCommand(
     parent,
+    'allow-totp <username>',
+    'print the setup code with which they turn on one-time codes',
+  ).action((username: string, flags) =>
+    runConnected(flags, async (connection) => (await operators()).allowTotp(connection, username)),
+  )
+  addOfficeCommand(
+    parent,
     'reset-totp <username>',
     'turn their one-time codes off, and end all their logins',
   ).action((username: string, flags) =>

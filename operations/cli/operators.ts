@@ -1,4 +1,4 @@
-/** `./agora operators add`, `list`, `password`, `reset-totp` and `remove`. */
+/** `./agora operators add`, `list`, `password`, `allow-totp`, `reset-totp` and `remove`. */
 import { AppError } from '../../common/errors.ts'
 import { usernameKey } from '../../common/unicode.ts'
 import type { OperatorBody } from '../../office/api/marketplace-bodies.ts'
@@ -6,6 +6,7 @@ import * as requests from '../../office/api/requests.ts'
 import { checked } from '../../office/work/office.ts'
 import * as operators from '../../office/work/operators.ts'
 import { removeTotp } from '../../office/work/totp.ts'
+import { SETUP_PERIOD_MINUTES, setupCodeFor } from '../../office/work/totp-setup.ts'
 import { readNewSecret } from '../../platform/terminal/secrets.ts'
 import { password as rule } from '../../roles/api/fields.ts'
 import { printResult, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
@@ -35,6 +36,11 @@ async function exists(connection: Connection, username: string): Promise<boolean
   return items.some((one) => usernameKey(one.username) === key)
 }
 
+async function requireOperator(connection: Connection, username: string): Promise<void> {
+  if (await exists(connection, username)) return
+  throw new AppError('ACCOUNT_NOT_FOUND', { message: `There is no operator ${username}.` })
+}
+
 export async function add(
   connection: Connection,
   username: string,
@@ -60,12 +66,19 @@ export async function password(
   username: string,
   flags: PasswordFlags,
 ): Promise<void> {
-  if (!(await exists(connection, username))) {
-    throw new AppError('ACCOUNT_NOT_FOUND', { message: `There is no operator ${username}.` })
-  }
+  await requireOperator(connection, username)
   const login = { username, password: await readPassword(flags) }
   const changed = await operators.setOperatorPassword(connection.call(), login)
   printResult(connection, changed, `${changed.username} has a new password, and must log in again.`)
+}
+
+export async function allowTotp(connection: Connection, username: string): Promise<void> {
+  await requireOperator(connection, username)
+  const { clusterSecret } = connection.call().office.config
+  const setupCode = setupCodeFor({ username, clusterSecret }, Date.now())
+  const text = `The setup code for ${username} is ${setupCode}. Enter it within ${SETUP_PERIOD_MINUTES} minutes in the office,
+under Settings, Operators, Turn on two-step authentication.`
+  printResult(connection, { username, setupCode }, text)
 }
 
 export async function resetTotp(connection: Connection, username: string): Promise<void> {

@@ -49,6 +49,7 @@ const secretFields: ReadonlySet<string> = new Set([
   'token',
   'totpSecret',
   'totpCode',
+  'setupCode',
 ])
 
 export function idempotencyOf(request: Request, scope: IdempotencyScope): Idempotency {

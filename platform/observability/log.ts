@@ -22,6 +22,7 @@ const secretNames = [
   'token',
   'totpSecret',
   'totpCode',
+  'setupCode',
   'authorization',
   'card',
   'securityCode',

@@ -1,16 +1,17 @@
 /** Operators' one-time codes. */
 import { Secret, URI } from 'otpauth'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { password } from '../../../operations/demo/people.ts'
 import type { OfficeClient } from '../../../office/api/client.ts'
 import type { ServedOffice } from '../../../office/server/serve.ts'
+import { settingsOf } from '../../stripe/account.ts'
 import { anywhere, filesHolding } from '../../system/rest/leaks.ts'
 import { dumpThroughSql } from '../dump.ts'
 import { uniqueName } from '../people.ts'
 import { codeOf } from '../rules/asking.ts'
 import { codesOf, turnOnCodes } from './authenticator.ts'
 import { commandsOf, refused } from './commands.ts'
-import { clientOf, type OfficeMarket } from './fixture.ts'
+import { clientOf, type OfficeMarket, olga } from './fixture.ts'
 
 export function totpRules(market: () => OfficeMarket): void {
   const { run, said, json } = commandsOf(market)
@@ -154,5 +155,56 @@ export function totpRules(market: () => OfficeMarket): void {
     expect(await recordOf(own, 2)).toEqual(
       ['off', 'on'].map((to) => `${username}: turn ${to} one-time codes, operator ${username}`),
     )
+  })
+
+  describe('with a live key', () => {
+    let live: ServedOffice
+    beforeAll(async () => {
+      const { config } = market().office
+      const stripe = { ...settingsOf(config), secretKey: 'sk_live_of_the_stand_in' }
+      live = await market().serveAnother({ paymentProvider: 'stripe', stripe })
+    })
+    afterAll(() => live?.close(0))
+
+    async function atLiveOffice() {
+      const { login, own } = await newOperator()
+      const office = clientOf(live, own.token)
+      onTestFinished(() => office.close())
+      return { office, username: login.username }
+    }
+
+    it('a password alone moves no money, and still moderates [X11]', async () => {
+      const { office, username } = await atLiveOffice()
+      const before = await recordOf(office, 1)
+      const actions = [
+        () => office.makeRun({}),
+        () => office.changeSettings({ sellersNeedApproval: false }),
+        () => office.addOperator({ username: uniqueName('o'), password }),
+        () => office.listOutbox(),
+      ]
+      for (const action of actions) {
+        await expect(action()).rejects.toMatchObject({
+          code: 'TOTP_NOT_SET_UP',
+          detail: expect.stringContaining(`./agora operators allow-totp ${username}`),
+        })
+      }
+      expect(await recordOf(office, 1)).toEqual(before)
+      expect(await codeOf(office.hideItem('1-999999', { reason: 'Fake' }))).toBe('ITEM_NOT_FOUND')
+    })
+
+    it('they are turned on only with the setup code of the command line [X11]', async () => {
+      const { office, username } = await atLiveOffice()
+      const codeFor = async (name: string): Promise<string> =>
+        (await json('operators', 'allow-totp', name)).setupCode
+      const { totpSecret } = await office.newTotpSecret()
+      const request = { password, totpSecret, totpCode: codesOf(totpSecret).first }
+      for (const given of [{}, { setupCode: await codeFor(olga.username) }]) {
+        await expect(office.turnOnTotp({ ...request, ...given })).rejects.toMatchObject({
+          errors: [{ path: 'setupCode' }],
+        })
+      }
+      await office.turnOnTotp({ ...request, setupCode: await codeFor(username) })
+      expect(await codeOf(office.finishRun('R7K2M9XQ4T'))).toBe('PAYOUT_NOT_FOUND')
+    })
   })
 }

@@ -7,7 +7,7 @@ import { ApiProblem, isPaused } from '../../../roles/api/api-problem.ts'
 import { Button, Dialog, Form, Notice, TextArea } from '../../kit/components.tsx'
 import { toast, toastProblem } from '../../kit/frame.tsx'
 import { useAction } from '../../kit/loading.tsx'
-import { fieldProblem, isUndecided, problemText } from '../../kit/words.ts'
+import { fieldProblem, hasCode, isUndecided, problemText } from '../../kit/words.ts'
 import { act, reloadViews } from '../views.ts'
 
 /**
@@ -44,6 +44,14 @@ export function useWork(work: Work, onDone?: () => void) {
 export function Problem(props: { readonly error: unknown; readonly fields?: readonly string[] }) {
   const { error, fields = [] } = props
   if (error === undefined || fields.some((field) => fieldProblem(error, field))) return null
+  if (hasCode(error, 'TOTP_NOT_SET_UP')) {
+    return (
+      <Notice tone="bad">
+        Nothing was done. This marketplace has real money, so you first need to{' '}
+        <a href="/settings?show=operators">turn on two-step authentication</a>.
+      </Notice>
+    )
+  }
   const awaitsAnswer = isUndecided(error) && !isPaused(error) && error instanceof ApiProblem
   // The office's own words: they tell an upgrade under way from a group that is down.
   return (

@@ -1,14 +1,15 @@
 /** Turning one's own one-time codes on and off. */
 import { ShieldCheck, ShieldOff } from 'lucide-preact'
-import { useEffect, useMemo } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { TotpSecretBody } from '../../../office/api/marketplace-bodies.ts'
-import { Field } from '../../kit/components.tsx'
+import { Button, Field, Notice } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { fieldProblem } from '../../kit/words.ts'
 import { CodeField } from '../login.tsx'
-import { office } from '../office.ts'
+import { office, site } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
-import { asOperator } from '../session.ts'
+import { asOperator, operator } from '../session.ts'
+import { useView } from '../views.ts'
 
 export function OwnTotp({ hasTotp }: { readonly hasTotp: boolean }) {
   return (
@@ -23,7 +24,30 @@ export function OwnTotp({ hasTotp }: { readonly hasTotp: boolean }) {
   )
 }
 
-const fields = ['password', 'totpCode']
+/** Above every page, so that nobody fills in a form that will be refused. */
+export function TotpBanner() {
+  return site.hasRealMoney && operator.value !== undefined ? (
+    <Reminder key={operator.value} />
+  ) : null
+}
+
+function Reminder() {
+  const isMissing = useView('', office.me).value?.hasTotp === false
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <>
+      {isMissing && (
+        <Notice tone="warning" action={<Button onClick={() => setOpen(true)}>Turn it on</Button>}>
+          This marketplace has real money. To pay sellers, refund or change settings, you need
+          two-step authentication.
+        </Notice>
+      )}
+      {isOpen && <TurnOn onClose={() => setOpen(false)} />}
+    </>
+  )
+}
+
+const fields = ['password', 'totpCode', 'setupCode']
 
 function TurnOn(closing: Closing) {
   // Not a view: loading it again would replace the secret that the app has got.
@@ -37,7 +61,9 @@ function TurnOn(closing: Closing) {
       isOff={made.value === undefined}
       fields={fields}
       work={async (text) => {
-        await office.turnOnTotp({ totpSecret, password: text('password'), totpCode: text('code') })
+        const proof = { password: text('password'), totpCode: text('code') }
+        const setup = text('setup') === '' ? {} : { setupCode: text('setup') }
+        await office.turnOnTotp({ totpSecret, ...proof, ...setup })
         return 'From now on, your login asks for a code.'
       }}
     >
@@ -48,10 +74,28 @@ function TurnOn(closing: Closing) {
             you out everywhere else.
           </p>
           <Loaded from={made}>{(secret) => <ShownSecret {...secret} />}</Loaded>
+          {(site.hasRealMoney || fieldProblem(error, 'setupCode')) && <SetupCode error={error} />}
           <Proof error={error} />
         </>
       )}
     </ActionDialog>
+  )
+}
+
+function SetupCode({ error }: { readonly error: unknown }) {
+  return (
+    <>
+      <p>To prove that it is you, get a setup code in a terminal, where the marketplace runs:</p>
+      <code class="command">./agora operators allow-totp {operator.value}</code>
+      <Field
+        label="Setup code"
+        name="setup"
+        autocomplete="off"
+        autocapitalize="none"
+        required
+        problem={fieldProblem(error, 'setupCode')}
+      />
+    </>
   )
 }
 
