@@ -62,7 +62,7 @@ it.each([
   expect(warned).toEqual([expect.stringContaining(reason)])
 })
 
-it('is refused by an owner that takes no orders, which holds nothing', async () => {
+it('is refused by an owner that takes no orders, which holds nothing [P21]', async () => {
   const [buyer, owner] = [market('sud', 'nord', 2), market('nord', 'sud', 2)]
   const closed: Home = { ...owner.home, paymentMode: 'closed' }
   const send: Home['send'] = (_url, request, { deadline }) =>

@@ -22,6 +22,7 @@ import {
 import { bankMail, bounceMail, payoutMail } from './payouts.ts'
 import { purchaseMail, refundMail } from './purchases.ts'
 import { replyToFor } from './reply-to.ts'
+import { markedIfTest } from './test-mode.ts'
 import { explained, forStranger } from './unconfirmed.ts'
 
 const writers: Readonly<Record<MailKind, Writer>> = {
@@ -60,14 +61,16 @@ export async function writeLetter(
 ): Promise<WrittenLetter | undefined> {
   const { mail, to, isUnconfirmed } = addressed
   if (!Object.hasOwn(writers, mail.kind)) throw new Error('This version does not know its kind')
-  const { name, colour = USUAL_COLOUR } = await sources.settings.current(SETTINGS_READ_MS)
+  const settings = await sources.settings.current(SETTINGS_READ_MS)
+  const { name, colour = USUAL_COLOUR, paymentMode } = settings
   const market = isolated(name)
   const write = writers[mail.kind as MailKind]
   const whole = { ...addressed, ...sources, market, deadline }
   const occasion = isUnconfirmed ? forStranger(whole) : whole
   const written = await write(occasion)
   if (written === undefined) return undefined
-  const content = isUnconfirmed ? explained(written, occasion) : written
+  const told = isUnconfirmed ? explained(written, occasion) : written
+  const content = await markedIfTest(told, whole, paymentMode)
   const replyTo = isUnconfirmed ? undefined : await replyToFor(occasion)
   const replies = replyTo
     ? [says(`Questions? Reply to this email to reach ${isolated(replyTo.name)}.`)]

@@ -2,6 +2,7 @@
 import { AppError } from '../../../common/errors.ts'
 import { HOUSE_SELLER } from '../../../common/ids.ts'
 import type { Recipient } from '../../../common/orders/address.ts'
+import type { PaymentMode } from '../../../common/payment-state.ts'
 import type { Order__Output } from '../../../db-products/api.ts'
 import { withAddress } from '../letters/address.ts'
 import type { Sources } from '../letters/content.ts'
@@ -27,6 +28,12 @@ export type Scene = {
   /** Where the purchase goes. Null: the address is erased. */
   readonly address?: Partial<Recipient> | null
   readonly isUnconfirmed?: true
+  /** Without it, the marketplace is a demo. */
+  readonly paymentMode?: PaymentMode
+  /** Without it, the purchase is paid at the mock. */
+  readonly checkoutId?: string
+  /** It was made at a partner. */
+  readonly hasNoPurchase?: true
   /** Replaces all that only the buyer may read, and all free words about the order. */
   readonly personal?: string
 }
@@ -109,6 +116,7 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
   const postage = [{ sender: soldBy ? `${soldBy}/7` : '7', amount: 500 }]
   const purchase = {
     id: 'p1',
+    checkout: scene.checkoutId && { id: scene.checkoutId },
     lines,
     postage,
     cardLast4: personal ?? '4242',
@@ -137,7 +145,10 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
         notes: [],
       }),
       getAccount: async () => ({ account: { name: personal ?? 'Ada', createdAtMs: 0 } }),
-      getPurchase: async () => ({ purchase }),
+      async getPurchase() {
+        if (scene.hasNoPurchase) throw new AppError('PURCHASE_NOT_FOUND')
+        return { purchase }
+      },
       getRefund: async () => ({ refund }),
       getShops: async () => ({
         shops: [{ name: name ?? 'Sam’s Lights', page: { email: scene.shopEmail } }],
@@ -160,7 +171,15 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
   const front = { headline: '', text: '', sellWithUs: false }
   return {
     groups: groups as unknown as Sources['groups'],
-    settings: { current: async () => ({ ...brand, pages: [], categoryNames: {}, front }) },
+    settings: {
+      current: async () => ({
+        ...brand,
+        pages: [],
+        categoryNames: {},
+        front,
+        paymentMode: scene.paymentMode,
+      }),
+    },
     sellerName: async () => soldBy || (scene.shop ?? name ?? 'Sam’s Lights'),
     config: { clusterSecret: secret, currency: 'USD', currencyDecimals: 2 },
     origins: { buyer: 'https://shop.example', seller: 'https://desk.example' },
