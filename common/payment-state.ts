@@ -7,8 +7,8 @@ export type PaymentProvider = (typeof paymentProviders)[number]
 export const paymentModes = ['closed', 'test', 'live'] as const
 export type PaymentMode = (typeof paymentModes)[number]
 
-type Reader = 'buyer' | 'seller' | 'operator'
-export type Notice = { readonly title: string; readonly text: string }
+export type Reader = 'buyer' | 'seller' | 'operator'
+type Notice = { readonly title: string; readonly text: string }
 
 export const CHECKOUT_CLOSED =
   'This marketplace does not take orders at the moment. Nothing was reserved or charged'

@@ -5,7 +5,8 @@ import { describe, expect, it } from 'vitest'
 import { type Answers, commandLine, order, usd } from '../../roles/testing/command-line.ts'
 import { runCli } from '../cli.ts'
 
-const buyer = (answers: Answers) => commandLine('buyer', runCli, answers)
+const buyer = (answers: Answers) =>
+  commandLine('buyer', runCli, { 'GET /v1/marketplace': {}, ...answers })
 const oneMug = [{ itemId: '2-1', quantity: 1 }]
 const goodCard = { name: 'B', number: '4', expiration: '12/39', securityCode: '123' }
 
@@ -76,7 +77,7 @@ describe('buy', () => {
     })
     writeFileSync(join(folder, 'card'), JSON.stringify(goodCard))
     await run(`buy --card-file ${join(folder, 'card')}`)
-    expect(sent.filter(({ request }) => request !== 'GET /v1/cart')).toEqual([
+    expect(sent.filter(({ request }) => !request.startsWith('GET'))).toEqual([
       { request: 'POST /v1/purchases', body: { card: goodCard, cartVersion: 'v' } },
     ])
   })
@@ -169,4 +170,16 @@ it('purchases tell those that were cancelled or not paid from those that have fa
   expect((await run('purchases')).said).toMatch(
     /p0 .* cancelled .*\np1 .* expired .*\np2 .* failed /,
   )
+})
+
+it.each([
+  ['live', true],
+  [undefined, false],
+])('in the mode %s, a test order is marked: %s', async (paymentMode, isMarked) => {
+  const { run } = await buyer({
+    'GET /v1/marketplace': { paymentMode },
+    [`GET /v1/orders/${order.id}`]: { ...order, isTest: true },
+  })
+  const { code, said } = await run(`orders show ${order.id}`)
+  expect([code, said.includes('TEST ORDER')]).toEqual([0, isMarked])
 })

@@ -93,7 +93,7 @@ describe('buying', () => {
 describe('without a payment provider', () => {
   const variables = { PAYMENT_PROVIDER: 'none' }
 
-  it.each([{ card }, {}])('nothing is opened or reserved for %j', async (body) => {
+  it.each([{ card }, {}])('nothing is opened or reserved for %j [P21]', async (body) => {
     const getPurchase = () => Promise.reject(new AppError('PURCHASE_NOT_FOUND'))
     const groups = fakeGroups({ ...session, getPurchase })
     const { http } = await buyerServer(groups, { variables })

@@ -5,6 +5,7 @@ import { accountPages } from '../kit/account/pages.tsx'
 import { StandingBanner } from '../kit/account/standing.tsx'
 import { pagesOf, type SitePage, startSite } from '../kit/frame.tsx'
 import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
+import { PaymentModeNotice } from '../kit/payment-mode.tsx'
 import { HolidayBanner } from './holiday.tsx'
 import { ImportPage, useDroppedFiles } from './import/entry.tsx'
 import { ItemsPage } from './items/page.tsx'
@@ -76,6 +77,7 @@ startSite({
   name: 'Seller’s desk',
   pages,
   end: <HeaderEnd />,
+  notice: <PaymentModeNotice reader="seller" ask={() => seller.marketplace()} />,
   banner: (
     <>
       <StandingBanner session={session} />

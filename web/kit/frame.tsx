@@ -43,6 +43,8 @@ type Site = {
   /** In the header, before and after the links. */
   readonly middle?: ComponentChildren
   readonly end?: ComponentChildren
+  /** Right below the header, from edge to edge. */
+  readonly notice?: ComponentChildren
   /** Above and below every page. */
   readonly banner?: ComponentChildren
   readonly footer?: ComponentChildren
@@ -78,7 +80,7 @@ function onRouteChange(): void {
     content()?.focus({ preventScroll: true })
 }
 
-function Frame({ name, pages, middle, end, banner, footer }: Site) {
+function Frame({ name, pages, middle, end, notice, banner, footer }: Site) {
   const { path: current, url } = useLocation()
   useLayoutEffect(seekPlace, [url])
   return (
@@ -98,6 +100,7 @@ function Frame({ name, pages, middle, end, banner, footer }: Site) {
           </nav>
           {end}
         </div>
+        {notice}
       </header>
       <main class="wrap stack wide" tabIndex={-1}>
         {banner}

@@ -5,6 +5,7 @@ import { type Tracking, trackingUrl } from '../../common/orders/tracking.ts'
 import { progressText, requestTexts } from '../../roles/api/order-progress.ts'
 import type { AddressBody, OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import { Badge } from './components.tsx'
+import { isMarkedAsTest } from './payment-mode.tsx'
 import { capitalized, isolated, listed } from './words.ts'
 
 /** As on an envelope. Each line keeps its own direction. */
@@ -46,6 +47,7 @@ const tones = { open: 'plain', shipped: 'good', cancelled: 'bad' } as const
 export function OrderBadges({ order }: { readonly order: OrderBody }) {
   return (
     <>
+      {isMarkedAsTest(order) && <Badge tone="bad">Test order</Badge>}
       <Badge tone={tones[order.state]}>{capitalized(progressText(order))}</Badge>
       {requestTexts(order).map((text) => (
         <Badge key={text} tone="warning">

@@ -11,6 +11,7 @@ import {
   Users,
 } from 'lucide-preact'
 import { pagesOf, type SitePage, startSite } from '../kit/frame.tsx'
+import { PaymentModeNotice } from '../kit/payment-mode.tsx'
 import { AccountsPage } from './accounts/list.tsx'
 import { BuyerPage, SellerPage } from './accounts/page.tsx'
 import { ItemsPage } from './items/list.tsx'
@@ -30,6 +31,7 @@ import { PurchasePage } from './sales/purchase-page.tsx'
 import { SearchBox, SearchPage } from './search.tsx'
 import { operator } from './session.ts'
 import { SettingsPage } from './settings/page.tsx'
+import { TotpBanner } from './settings/totp.tsx'
 import './office.css'
 
 const pages = pagesOf('office', [
@@ -115,4 +117,6 @@ startSite({
   pages: pages.map((one) => ({ ...one, page: forOperators(one.page) })),
   middle: <HeaderMiddle />,
   end: <OperatorMenu />,
+  notice: <PaymentModeNotice reader="operator" />,
+  banner: <TotpBanner />,
 })

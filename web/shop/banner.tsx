@@ -5,6 +5,7 @@ import { isPaused } from '../../roles/api/api-problem.ts'
 import { StandingBanner } from '../kit/account/standing.tsx'
 import { Notice } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
+import { paymentMode } from '../kit/payment-mode.tsx'
 import { timeText } from '../kit/words.ts'
 import { session } from './buyer.ts'
 import { catalogRound, paused, shownAsOfMs, watchForPause } from './pause.ts'
@@ -49,6 +50,18 @@ function PauseNote() {
         </Notice>
       )}
     </div>
+  )
+}
+
+export const isClosed = (): boolean => paymentMode.value === 'closed'
+
+/** Stands where the way to the checkout would be. */
+export function WhileClosed() {
+  return (
+    <p>
+      <strong>You cannot check out at the moment,</strong> because this marketplace is not open for
+      orders.
+    </p>
   )
 }
 

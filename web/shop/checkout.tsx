@@ -9,12 +9,13 @@ import { Button, Form, Notice } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
 import { LegalNote } from '../kit/legal/pages.tsx'
 import { useAction } from '../kit/loading.tsx'
-import { isAllPaused, useLasting, WhilePaused } from './banner.tsx'
+import { paymentMode } from '../kit/payment-mode.tsx'
+import { isAllPaused, isClosed, useLasting, WhilePaused } from './banner.tsx'
 import { cart, session } from './buyer.ts'
 import { buy, isUnanswered } from './buying.ts'
 import { GuestCheckout } from './cart/guest-page.tsx'
 import { wantedAgain } from './cart/other-purchases.tsx'
-import { isBlocked, Total, totalText, WithCart } from './cart/page.tsx'
+import { CartPage, isBlocked, Total, totalText, WithCart } from './cart/page.tsx'
 import { Sellers } from './cart/sellers.tsx'
 import { useCompletion } from './delivery/completion.ts'
 import { DeliveryStep } from './delivery/step.tsx'
@@ -25,6 +26,8 @@ import { justBegun } from './paying/unpaid.tsx'
 import { explain, isAboutCart, isMended } from './refusals.ts'
 
 export function CheckoutPage() {
+  // The cart says why, and nobody signs up or types an address in vain.
+  if (isClosed()) return <CartPage />
   return (
     <WithCart title="Checkout" forGuests={<GuestCheckout />}>
       {(seen) => <Steps seen={seen} />}
@@ -126,6 +129,12 @@ function Payment({ seen, delivering }: PaymentProps) {
       <h2>Payment</h2>
       <Form onSubmit={pay}>
         <ForShops {...{ seen, ownEmail, error }} isFixed={isBusy || isRepeat} />
+        {isHosted && paymentMode.value === 'test' && (
+          <Notice tone="warning">
+            Test mode: no card is charged. Do not enter a real card on Stripe’s page, but 4242 4242
+            4242 4242.
+          </Notice>
+        )}
         {isHosted ? (
           <p>
             You pay on Stripe’s page, and then come back here. Your items are reserved meanwhile,

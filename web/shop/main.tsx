@@ -8,6 +8,7 @@ import { AccountMenu } from '../kit/account.tsx'
 import { accountPages } from '../kit/account/pages.tsx'
 import { pagesOf, startSite } from '../kit/frame.tsx'
 import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
+import { PaymentModeNotice } from '../kit/payment-mode.tsx'
 import { Banner } from './banner.tsx'
 import { buyer, cart, session, unitsInCart } from './buyer.ts'
 import { CartPage } from './cart/page.tsx'
@@ -65,6 +66,7 @@ startSite({
   pages,
   middle: <SearchBox />,
   end: <AccountMenu session={session} />,
+  notice: <PaymentModeNotice reader="buyer" ask={() => buyer.marketplace()} />,
   banner: <Banner />,
   footer: <LegalFooter />,
 })

@@ -36,8 +36,7 @@ export function frame({ name, logo, pages, paymentMode }: CurrentSettings, main:
         ${logo && markup`<img src="${logo}" alt="">`}<strong dir="auto">${name}</strong>
       </a>
       <nav aria-label="Main"><a href="/shops">Shops</a><a href="/search">All items</a></nav>
-    </div></header>
-    ${notice && markup`<p class="payment-mode"><strong>${notice.title}</strong> ${notice.text}</p>`}
+    </div>${notice && markup`<p class="payment-mode"><strong>${notice.title}</strong> ${notice.text}</p>`}</header>
     <main class="wrap stack wide">${main}</main>
     <footer class="site-footer"><div class="wrap row">
       ${legal}<span>Searching and buying need JavaScript.</span>

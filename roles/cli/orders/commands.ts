@@ -5,6 +5,7 @@ import { nextCursorOf, pagesFrom } from '../../../common/pages.ts'
 import { confirm } from '../../../platform/terminal/confirm.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
+import type { MarketplaceClient } from '../../api/marketplace-client.ts'
 import type { OrderQuery, orderMethods } from '../../api/order-client.ts'
 import { openOf, type OrderReturn, takenFromStores } from '../../api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../api/orders.ts'
@@ -22,7 +23,7 @@ import { namedUnits, unitsOf, unitsOperand } from './units.ts'
 export type OrderClient = ReturnType<typeof orderMethods>
 
 export type OrderContext<Client extends OrderClient = OrderClient> = {
-  readonly client: Client
+  readonly client: Client & Partial<Pick<MarketplaceClient, 'marketplace'>>
   readonly json: boolean
   readonly currencyDecimals: number | undefined
   readonly seen?: SeenIds
@@ -131,7 +132,8 @@ export function addListAndShow(orders: Command, run: WithOrders, list: OrderList
         const order = await context.client.getOrder(id)
         context.seen?.add('order', String(id))
         const appealText = list.appealText?.bind(undefined, context, id)
-        printResult(context, order, describeOrder(order, context.currencyDecimals, appealText))
+        const text = describeOrder(order, context.currencyDecimals, appealText)
+        printResult(context, order, (await testMark(context, order)) + text)
       }),
     )
   orders
@@ -141,9 +143,20 @@ export function addListAndShow(orders: Command, run: WithOrders, list: OrderList
     .action((id: number) =>
       run(async (context) => {
         const receipt = await context.client.receipt(id)
-        printResult(context, receipt, describeReceipt(receipt, context.currencyDecimals))
+        const text = describeReceipt(receipt, context.currencyDecimals)
+        printResult(context, receipt, (await testMark(context, receipt)) + text)
       }),
     )
+}
+
+/** In a demo every sale is a test, so none is marked. */
+async function marksTests({ client }: OrderContext): Promise<boolean> {
+  return (await client.marketplace?.())?.paymentMode !== undefined
+}
+
+async function testMark(context: OrderContext, sale: Pick<OrderBody, 'isTest'>): Promise<string> {
+  const isMarked = sale.isTest === true && (await marksTests(context))
+  return isMarked ? 'TEST ORDER: no money has moved, and nothing is to be shipped.\n\n' : ''
 }
 
 async function printList(context: OrderContext, list: OrderList, flags: ListFlags): Promise<void> {
@@ -163,6 +176,10 @@ async function printList(context: OrderContext, list: OrderList, flags: ListFlag
     isChosen ? 'There is no such order.' : list.none,
   )
   if (context.json) return
+  const tests = orders.filter(({ isTest }) => isTest).map(({ id }) => id)
+  if (tests.length > 0 && (await marksTests(context))) {
+    say(`Test orders, which are neither paid nor to be shipped: ${tests.join(', ')}`)
+  }
   list.sayMore?.(context, orders)
   if (lists.some(({ length }) => length > limit)) say(`For more: --limit ${5 * limit}`)
 }

@@ -3,6 +3,7 @@ import { countOf, unitsBy } from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 import { brand } from '../../kit/brand/brand.tsx'
 import { unitsText } from '../../kit/orders.tsx'
+import { isMarkedAsTest } from '../../kit/payment-mode.tsx'
 import { counted } from '../../kit/words.ts'
 import { Destination } from './facts.tsx'
 import '../../kit/paper.css'
@@ -25,6 +26,7 @@ export function Slip({ order, sender, units, after }: Props) {
   const total = units.reduce((sum, { quantity }) => sum + quantity, 0)
   return (
     <article class="paper slip" aria-label={`Packing slip of order ${id}`}>
+      {isMarkedAsTest(order) && <p class="test-mark">Test order. Do not ship it.</p>}
       <div class="slip-head">
         <bdi>{sender.name}</bdi>
         <h2>Packing slip</h2>

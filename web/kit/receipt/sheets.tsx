@@ -5,6 +5,7 @@ import { adjustmentText, hasSeveralRates, shownTaxes } from '../../../roles/api/
 import type { DocumentBody, OrderReceiptBody, TaxPartBody } from '../../../roles/api/receipts.ts'
 import { brand } from '../brand/brand.tsx'
 import { moneyText } from '../market.ts'
+import { isMarkedAsTest } from '../payment-mode.tsx'
 import { isolated, percentText } from '../words.ts'
 import '../paper.css'
 import './receipt.css'
@@ -63,6 +64,9 @@ function Sheet({ receipt, document, kind }: Props & DocumentProps) {
   ]
   return (
     <article class="paper receipt" aria-label={`${title} ${document.number}`}>
+      {isMarkedAsTest(receipt) && (
+        <p class="test-mark">Test order. No money has moved, and this is not a valid document.</p>
+      )}
       <div class="receipt-head">
         <Issuer receipt={receipt} />
         <div>

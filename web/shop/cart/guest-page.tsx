@@ -9,6 +9,7 @@ import { Button, Empty, Notice } from '../../kit/components.tsx'
 import { Loaded } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { counted, hasCode } from '../../kit/words.ts'
+import { isClosed, WhileClosed } from '../banner.tsx'
 import { buyer, session } from '../buyer.ts'
 import { browse, findItem, rememberItem, useCatalog } from '../catalog.ts'
 import { PublicShippingLine } from '../delivery/shipping.tsx'
@@ -53,7 +54,9 @@ export function GuestCart() {
             </div>
             <div class="card stack">
               <Subtotal lines={lines} />
-              {lines.some(problemOf) ? (
+              {isClosed() ? (
+                <WhileClosed />
+              ) : lines.some(problemOf) ? (
                 <p class="muted">Review the notes above to continue to checkout.</p>
               ) : (
                 <a class="button primary" href="/checkout">

@@ -10,6 +10,7 @@ import { Heading } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { counted } from '../../kit/words.ts'
+import { isClosed, WhileClosed } from '../banner.tsx'
 import { cart, loadCart, session, unitsInCart } from '../buyer.ts'
 import { isUnanswered } from '../buying.ts'
 import { isDeliverable, preselectDelivery } from '../delivery/choice.ts'
@@ -45,7 +46,9 @@ export function CartPage() {
             </div>
             <div class="card stack">
               <Total seen={seen} />
-              {isRestricted(session) ? (
+              {isClosed() ? (
+                <WhileClosed />
+              ) : isRestricted(session) ? (
                 <WhyNot session={session} action="check out" />
               ) : isBlocked(seen) ? (
                 <p class="muted">Review the notes above to continue to checkout.</p>
