@@ -24,7 +24,7 @@ import {
 } from './content.ts'
 import { pickupBlock, purchasePath } from './purchases.ts'
 
-async function readOrder({ mail, groups, deadline }: Occasion): Promise<Order__Output> {
+export async function readOrder({ mail, groups, deadline }: Occasion): Promise<Order__Output> {
   const owner = mail.role === 'seller' ? { sellerId: mail.accountId } : { buyerId: mail.accountId }
   const wanted = { context: {}, orderId: Number(mail.about), ...owner }
   return orderIn(await groups.products.getOrder(wanted, { deadline }))

@@ -6,8 +6,8 @@ import { AppError } from '../../../common/errors.ts'
 import { modeOfPayment } from '../../../common/ledger/modes.ts'
 import type { MailKind } from '../../../common/office/mail.ts'
 import type { PaymentMode } from '../../../common/payment-state.ts'
-import { orderIn } from '../../../roles/server/order-bodies.ts'
 import { type Content, type Occasion, says } from './content.ts'
+import { readOrder } from './orders.ts'
 
 type Topic = 'account' | 'bank' | 'payout' | 'purchase' | 'refund' | 'order'
 
@@ -72,8 +72,7 @@ async function isTestSale(topic: Topic, occasion: Occasion): Promise<boolean> {
     const { refund } = await groups.customers.getRefund(wanted, { deadline })
     return refund !== null && (await isTestPurchase(refund.purchaseId, occasion))
   }
-  const wanted = { context: {}, orderId: Number(mail.about) }
-  const order = orderIn(await groups.products.getOrder(wanted, { deadline }))
+  const order = await readOrder(occasion)
   // An order of an earlier release has no mode until the marketplace goes live.
   return order.isTest === true || (await isTestPurchase(order.purchaseId, occasion))
 }

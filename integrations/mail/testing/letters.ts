@@ -155,7 +155,8 @@ function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }:
       }),
     },
     products: {
-      async getOrder({ orderId }: { orderId: number }) {
+      async getOrder({ orderId, ...owner }: { orderId: number }) {
+        if (!('sellerId' in owner || 'buyerId' in owner)) throw new AppError('INVALID_ARGUMENT')
         if (orderId !== order.id) throw new AppError('ORDER_NOT_FOUND')
         return { order }
       },
