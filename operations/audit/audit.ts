@@ -33,7 +33,7 @@ export type AuditReport = {
   readonly replicas: Readonly<Record<string, number>>
   /** A sentence for each replica and each partner that could not be read, and for Stripe. */
   readonly skipped: readonly string[]
-  /** False if Stripe has failed. Its purchases are then missing in `covered` and `money`. */
+  /** False if anything was skipped. Purchases at Stripe may then be missing in `covered` and `money`. */
   readonly isComplete: boolean
 }
 
@@ -83,7 +83,7 @@ export async function audit(
     money: { currency: sources.currency, ...terms, ...sums },
     replicas: Object.fromEntries(groups.map(({ name, copies }) => [name, copies])),
     skipped: [...skipped].sort(),
-    isComplete: stripe?.failure === undefined,
+    isComplete: skipped.size === 0,
   }
 }
 
