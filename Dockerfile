@@ -15,4 +15,4 @@ RUN node scripts/prepare.mjs \
 ENV DATA_DIR=/data
 VOLUME /data
 HEALTHCHECK --start-period=2m CMD ./agora status || exit 1
-CMD ["./agora", "up", "--seed", "--listen", "0.0.0.0"]
+CMD ["./agora", "up", "--seed", "--listen", "0.0.0.0", "--expose-all"]

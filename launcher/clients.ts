@@ -1,5 +1,7 @@
 /** The commands that use a marketplace through its servers, which may be on other machines. */
 import type { Command } from 'commander'
+import { openDirectory } from '../operations/cluster/directory.ts'
+import { refuseUnlessDemo } from '../operations/cluster/directory/no-demo.ts'
 import { parseCount } from '../operations/cluster/flags.ts'
 import {
   findCurrency,
@@ -49,6 +51,10 @@ export function addSeedCommand(program: Command): void {
   addClientCommand(program, 'seed', 'add demo shops, items and orders to a running marketplace')
     .option('--items <n>', 'add this many generated items instead, for tests', parseCount)
     .action(async (flags: ServerFlags & { readonly items?: number }) => {
+      // With --server it may be another marketplace, whose servers decide.
+      if (flags.server === undefined) {
+        refuseUnlessDemo(openDirectory(flags.dataDir), 'seed adds made-up sellers and orders')
+      }
       const { runSeed } = await import('../operations/demo/seed.ts')
       const servers = { sellers: findServers('seller', flags), buyers: findItsBuyers(flags) }
       process.exitCode = await runSeed(servers, flags.items)

@@ -1,4 +1,5 @@
 /** What the long-running commands do in the background. See operations/cluster/duties.ts. */
+import { readPublicMark } from '../operations/cluster/directory/public-mark.ts'
 import type { Duty } from '../operations/cluster/duties.ts'
 
 /** Each loads its code only when it runs. */
@@ -14,5 +15,12 @@ export const duties: readonly Duty[] = [
     isWanted: ({ config }) => config.operatorEmail !== undefined && config.mail.smtp !== undefined,
     run: async (...given) =>
       (await import('../operations/cluster/notices/duty.ts')).notifyOperator(...given),
+  },
+  {
+    // For `start-server-group`, which does not wait for the other groups. `up` has done it by now.
+    name: 'opening',
+    isWanted: ({ directory }) => readPublicMark(directory)?.awaits === 'first start',
+    run: async (cluster) =>
+      (await import('../operations/cluster/start/opening.ts')).finishFirstStart(cluster()),
   },
 ]

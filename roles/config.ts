@@ -33,6 +33,8 @@ export function shopConfig(read: ConfigReader) {
       perAddressMax: read.integer('CONNECTIONS_PER_ADDRESS', 1_000, limit),
     },
     listenAddress: readListenAddress(read),
+    /** Whether the office, the cluster page and the demo's accounts are open there, too. */
+    exposesAll: read.oneOf('EXPOSE_ALL', ['yes', 'no'], 'no') === 'yes',
     trustedProxies: trustedProxies(read),
     rateLimits: {
       accountsPerWindow: read.integer('RATE_LIMIT_ACCOUNTS', 5000, limit),

@@ -14,7 +14,7 @@ import { parsePart } from '../../platform/secrets/cluster-key.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Cluster } from './cluster.ts'
 
-type DutyName = 'backups' | 'notices'
+type DutyName = 'backups' | 'notices' | 'opening'
 
 export type Duty = {
   readonly name: DutyName

@@ -19,6 +19,13 @@ export function addClusterCommand(
   return parent.command(nameAndArguments).description(description).addOption(dataDirOption())
 }
 
+export function confirmOption(): Option {
+  return new Option(
+    '--confirm <name>',
+    'in a public marketplace: its name, instead of the question',
+  )
+}
+
 export function outputOption(): Option {
   return new Option('-o, --output <format>', 'output format')
     .choices(['table', 'json'])

@@ -43,8 +43,7 @@ type Shelf = {
   readonly lines: readonly string[]
 }
 
-/** Of all demo sellers and buyers. */
-export const demoPassword = 'agora-demo-password'
+export { demoPassword } from '../../roles/server/accounts/demo-password.ts'
 
 const sellers: readonly (Shelf & Pick<DemoSeller, 'username' | 'name'>)[] = [
   {

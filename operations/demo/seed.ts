@@ -35,6 +35,8 @@ export async function runSeed(servers: DemoServers, count?: number): Promise<num
       say('Unless this marketplace is a demo, delete them. To see them: ./agora accounts waiting')
       return exitCode
     }
+    // The servers refuse the demo's password, so a repeat would not help.
+    if (error instanceof ApiProblem && error.code === 'INVALID_ARGUMENT') return exitCode
     const flag = count === undefined ? '' : ` --items ${count}`
     say(`Not all of the demo was added. To add the rest: ./agora seed${flag}`)
     return exitCode

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import { messageOf } from '../../common/errors.ts'
 import { createMinBytes, freeBytes } from '../../platform/postgres/disk-space.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
+import { whyNotFounded } from '../cluster/directory/founded.ts'
 import { isOpenToAll, settingsWithSecrets } from '../cluster/secrets/settings-file.ts'
 import { error, type Finding, ok, warning } from '../cluster/preflight/finding.ts'
 
@@ -14,9 +15,12 @@ const measuredSyncs = 15
 const blockBytes = 8_192
 
 export async function checkDataDirectory(
-  { path }: ClusterDirectory,
+  directory: ClusterDirectory,
   databases: number,
 ): Promise<Finding[]> {
+  const { path } = directory
+  const [refusal, ...ways] = whyNotFounded(directory)?.split(/\n */) ?? []
+  if (refusal !== undefined) return [error('data', refusal, ways.join('. '))]
   // Before the first start there is only the folder in which it will be created.
   let existing = path
   while (!existsSync(existing)) existing = dirname(existing)

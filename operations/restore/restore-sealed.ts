@@ -15,6 +15,7 @@ import { stopLeftovers } from '../cluster/control/down.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 import { madeWith } from '../cluster/directory/made-with.ts'
 import { keepSecret } from '../cluster/secrets/keep.ts'
+import { markPublic } from '../cluster/directory/public-mark.ts'
 import { markRehearsal } from '../cluster/directory/rehearsal.ts'
 import {
   markRestore,
@@ -126,6 +127,8 @@ async function carryOut(job: Job): Promise<number> {
   if (!rehearse) {
     addToFile(settingsPath, plan.added, `Restored from the backup of ${takenAt}.`)
     keepSecret(directory)
+    const { isPublic, shopName: name } = cluster.config
+    if (isPublic) markPublic(directory, { name })
   }
   const exitCode = reportAudit(outcome.audit)
   const settings = { ...plan.added, ...settingsAtStart() }

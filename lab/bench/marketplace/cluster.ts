@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { groupNumbers, productGroupName } from '../../../common/product-groups.ts'
 import { withoutBackups } from '../../../operations/cluster/config/backups.ts'
 import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
+import { refuseUnlessDemo } from '../../../operations/cluster/directory/no-demo.ts'
 import { down } from '../../../operations/cluster/control/down.ts'
 import { type Cluster, existingCluster } from '../../../operations/cluster/cluster.ts'
 import { clusterConfig } from '../../../operations/cluster/config.ts'
@@ -68,6 +69,7 @@ export const thisBuild: Setup = {
 
 export function runningTarget(dataDir: string): Target {
   const cluster = existingCluster(dataDir)
+  refuseUnlessDemo(cluster.directory, 'a benchmark adds items and buys those of others')
   if (cluster.config.paymentProvider !== 'mock') {
     throw new Error('This marketplace takes real payments, and a benchmark pays with test cards.')
   }
@@ -92,6 +94,7 @@ export class NewCluster {
     const PATH = `${dirname(setup.node)}${delimiter}${inherited.PATH}`
     // These belong to a real marketplace.
     const unused = {
+      PUBLIC: 'no',
       OFFICE_SERVERS: '',
       SMTP_URL: '',
       PAYMENT_PROVIDER: 'mock',

@@ -4,8 +4,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { DEFAULT_SHOP_NAME } from '../../../common/office/settings.ts'
 import { withoutBackups } from '../../../operations/cluster/config/backups.ts'
 import { ClusterDirectory, type ProcessRecord } from '../../../operations/cluster/directory.ts'
+import { markPublic } from '../../../operations/cluster/directory/public-mark.ts'
 import { stopLeftovers } from '../../../operations/cluster/control/down.ts'
 import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { assetPath } from '../../../platform/assets.ts'
@@ -71,6 +73,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     PICTURES_S3_URL: '',
     ...withoutBackups,
     OPERATOR_EMAIL: '',
+    PUBLIC: 'no',
     ...options.environment,
     ...options.addresses,
   }
@@ -84,9 +87,12 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     const flags = [...(options.flags ?? []), ...(options.addresses === undefined ? basePort : [])]
     const ready = ['--ready-file', readyFile, '--ready-timeout', String(readyTimeoutMs / 1_000)]
     const argv = [started, 'up', '--data-dir', dataDir, ...ready, ...flags]
+    const env = { ...environment, ...more }
+    // As `./agora accept-data-dir` does.
+    if (env.PUBLIC === 'yes') markPublic(directory, { name: DEFAULT_SHOP_NAME })
     said = ''
     const child = spawn(process.execPath, argv, {
-      env: { ...environment, ...more },
+      env,
       stdio: ['ignore', 'ignore', 'pipe'],
     })
     child.stderr?.setEncoding('utf8').on('data', (text: string) => {

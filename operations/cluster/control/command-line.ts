@@ -3,22 +3,32 @@ import type { Command } from 'commander'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { existingCluster, operatorCluster, plannedCluster } from '../cluster.ts'
 import { openDirectory, ownDirectory } from '../directory.ts'
-import { addClusterCommand, parseCount } from '../flags.ts'
+import { confirmUnlessDemo } from '../directory/no-demo.ts'
+import { unfinishedRestore } from '../directory/unfinished-restore.ts'
+import { addClusterCommand, confirmOption, parseCount } from '../flags.ts'
 import type { ProcessCommand } from './control.ts'
 
 type RestartFlags = {
   readonly dataDir?: string
   readonly rolling?: boolean
   readonly wipe?: boolean
+  readonly confirm?: string
   readonly timeout: number
 }
 
 export function addDownCommand(program: Command): void {
   addClusterCommand(program, 'down', 'stop the cluster, or what is left of it')
     .option('--purge', 'delete all its data, too; a secret that backups or partners need stays')
-    .action(async ({ dataDir, purge }) => {
+    .addOption(confirmOption())
+    .action(async ({ dataDir, purge, confirm }) => {
       const { down } = await import('./down.ts')
-      process.exitCode = await down(openDirectory(dataDir), { purge: purge === true })
+      const directory = openDirectory(dataDir)
+      // A half-restored directory has nothing that its backup lacks.
+      if (purge && unfinishedRestore(directory) === undefined) {
+        const effect = `This deletes all its accounts, items and orders in ${directory.path}.`
+        await confirmUnlessDemo(directory, { effect, confirm })
+      }
+      process.exitCode = await down(directory, { purge: purge === true })
     })
 }
 
@@ -35,6 +45,7 @@ export function addRestartCommand(program: Command): void {
   addClusterCommand(program, 'restart [process]', 'restart a process, or start it again after kill')
     .option('--rolling', 'restart all processes of this machine one by one, or those of one group')
     .option('--wipe', 'with an empty disk, like ./agora wipe')
+    .addOption(confirmOption())
     .option('--timeout <seconds>', 'with --rolling: how long to wait for each', parseCount, 120)
     .addHelpText(
       'after',
@@ -50,7 +61,7 @@ export function addRestartCommand(program: Command): void {
 /** Resolves with the exit code. Throws UsageError. */
 async function restart(
   target: string | undefined,
-  { dataDir, rolling, wipe: isWiped, timeout }: RestartFlags,
+  { dataDir, rolling, wipe: isWiped, timeout, confirm }: RestartFlags,
 ): Promise<number> {
   if (target?.startsWith('buyer') ?? rolling) {
     const { whyNoRestart } = await import('../preflight/rules-file.ts')
@@ -68,12 +79,24 @@ async function restart(
   if (target === undefined) {
     throw new UsageError('Which process? To restart all, one by one: ./agora restart --rolling')
   }
-  if (isWiped) {
-    const { wipe } = await import('./wipe.ts')
-    return await wipe(operatorCluster(dataDir), target, { restart: true })
-  }
+  if (isWiped) return await confirmAndWipe(target, { dataDir, confirm, restart: true })
   const { controlProcess } = await import('./control.ts')
   return await controlProcess(ownDirectory(dataDir), 'restart', target)
+}
+
+type WipeFlags = {
+  readonly dataDir: string | undefined
+  readonly confirm: string | undefined
+  readonly restart: boolean
+}
+
+/** Resolves with the exit code. Throws UsageError. */
+async function confirmAndWipe(target: string, flags: WipeFlags): Promise<number> {
+  const { wipe } = await import('./wipe.ts')
+  const cluster = operatorCluster(flags.dataDir)
+  const effect = `This deletes the copy of its data that ${target} has.`
+  await confirmUnlessDemo(cluster.directory, { effect, confirm: flags.confirm })
+  return await wipe(cluster, target, flags)
 }
 
 const processCommands: Readonly<Record<Exclude<ProcessCommand, 'restart'>, string>> = {
@@ -107,8 +130,8 @@ export function addFaultCommands(program: Command): void {
     'delete all data of a database replica and restart it, to test a lost disk',
   )
     .addHelpText('after', '\nA replica that ./agora kill holds down stays down.')
-    .action(async (target: string, { dataDir }) => {
-      const { wipe } = await import('./wipe.ts')
-      process.exitCode = await wipe(operatorCluster(dataDir), target, { restart: false })
+    .addOption(confirmOption())
+    .action(async (target: string, { dataDir, confirm }) => {
+      process.exitCode = await confirmAndWipe(target, { dataDir, confirm, restart: false })
     })
 }

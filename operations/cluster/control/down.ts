@@ -110,9 +110,9 @@ const processName = '((customers|products\\d*|seller|buyer|(admin|order)-portal)
 /** What a cluster writes, beside its databases. The same folders may have files of others. */
 const clusterFile = new RegExp(
   `^((open-)?logs/${processName}\\.log(\\.\\d)?|drills/${processName}|payment/ledger\\.jsonl|` +
-    'automatic-backups/(state\\.json|\\d+\\.gz.*)|(backups|notices)\\.lock|' +
+    'automatic-backups/((state|store)\\.json|\\d+\\.gz.*)|(backups|notices|opening)\\.lock|' +
     'running-settings/[\\w.-]+\\.(json|request|answer)|' +
-    '(currency|(known-)?members|notices|trial)\\.json|has-database-(customers|products\\d*)|' +
+    '(currency|(known-)?members|notices|public|trial)\\.json|has-database-(customers|products\\d*)|' +
     'cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|(cluster|keep)-secret)$',
 )
 

@@ -3,12 +3,13 @@
  * and may share `.env` with the real marketplace. So whoever starts it gets none of Agora's
  * variables from there or from the shell, only harmless ones that the rehearsal has stored.
  */
-import { existsSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { z } from 'zod'
 import { refuseNewer } from '../../../common/newer-data.ts'
 import { writeFileAtomically } from '../../../platform/atomic-file.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
 import { makePrivateFolder } from '../../../platform/private-folder.ts'
+import { publicMarkIn } from '../../../platform/public-config.ts'
 import { variableNames } from '../../../platform/settings/names.ts'
 import { readJson, RefusedFile } from '../../../platform/text-file.ts'
 import type { ClusterDirectory } from '../directory.ts'
@@ -44,6 +45,7 @@ export function markRehearsal(directory: ClusterDirectory, settings: Environment
   const stored = { version, settings: onlyHarmless(settings) }
   makePrivateFolder(directory.runningSettings)
   writeFileAtomically(directory.rehearsalSettings, `${JSON.stringify(stored)}\n`)
+  rmSync(publicMarkIn(directory.path), { force: true })
 }
 
 /** What counts of `given` in this directory. Throws NewerData or RefusedFile. */
@@ -56,7 +58,7 @@ export function environmentIn(directory: ClusterDirectory, given: Environment): 
   if (data === undefined) throw new RefusedFile(`${path} is not what a rehearsal writes.`)
   // They are empty and not left out, because processes also inherit the variables of the shell.
   const emptied = Object.fromEntries([...variableNames()].map((name) => [name, '']))
-  return { ...given, ...emptied, ...onlyHarmless(data.settings) }
+  return { ...given, ...emptied, PUBLIC: 'no', ...onlyHarmless(data.settings) }
 }
 
 function onlyHarmless(settings: Environment): Environment {

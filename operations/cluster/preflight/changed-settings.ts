@@ -59,6 +59,10 @@ const fixed: Readonly<Record<string, Fixed>> = {
     of: ({ listenAddress }) => listenAddress,
     because: 'the office and the cluster page have their ports there',
   },
+  EXPOSE_ALL: {
+    of: ({ exposesAll }) => exposesAll,
+    because: 'the office and the cluster page have their ports',
+  },
 }
 
 /** A password and the parameters of TLS may change. */

@@ -4,6 +4,8 @@ import { SLOTS } from '../../../common/product-groups.ts'
 import { expectedListenAddress, parseListenAddress } from '../../../platform/http/listen-address.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { joinedCluster, newCluster } from '../cluster.ts'
+import { openDirectory } from '../directory.ts'
+import { refuseUnlessDemo } from '../directory/no-demo.ts'
 import type { Duty } from '../duties.ts'
 import { addClusterCommand, groupChoices, parseCount, parseGroup } from '../flags.ts'
 import { type Group, serversOf } from '../plan.ts'
@@ -50,8 +52,12 @@ export function addUpCommand(program: Command, duties: readonly Duty[]): void {
     .option('--base-port <port>', 'first port; one marketplace uses up to 1,210 more', parseCount)
     .option(
       '--listen <ip>',
-      'open the shop, the desk, the office and the cluster page at this address, too; 0.0.0.0 or :: for all',
+      'open the shop and the desk at this address, too; 0.0.0.0 or :: for all',
       parseListen,
+    )
+    .option(
+      '--expose-all',
+      "with --listen: also the office, the cluster page and the demo's accounts",
     )
     .option('--seed', 'add demo shops, items and orders')
     .option('--no-seed', 'with --consortium: leave them out')
@@ -68,6 +74,7 @@ export function addUpCommand(program: Command, duties: readonly Duty[]): void {
 async function runUp(flags: OptionValues, duties: readonly Duty[]): Promise<number> {
   // As a variable of this run, it reaches every process and restart, but no later start.
   if (flags.listen !== undefined) process.env.LISTEN_ADDRESS = flags.listen
+  if (flags.exposeAll) process.env.EXPOSE_ALL = 'yes'
   const { customers, products, productGroups, sellers, buyers, basePort, dataDir } = flags
   const portals = flags.portals === true ? 2 : flags.portals
   const all = { customers, products, productGroups, sellers, buyers, portals, basePort }
@@ -77,7 +84,10 @@ async function runUp(flags: OptionValues, duties: readonly Duty[]): Promise<numb
     readyFile: flags.readyFile,
     readyTimeoutMs: flags.readyTimeout * 1_000,
   }
+  const directory = openDirectory(dataDir)
+  if (flags.seed) refuseUnlessDemo(directory, '--seed adds made-up sellers and orders')
   if (flags.consortium !== undefined) {
+    refuseUnlessDemo(directory, '--consortium starts made-up marketplaces in its place')
     const { upTrial } = await import('./consortium-trial.ts')
     const trial = {
       dataDir,
@@ -87,6 +97,8 @@ async function runUp(flags: OptionValues, duties: readonly Duty[]): Promise<numb
     }
     return await upTrial({ ...options, ...trial })
   }
+  const { finishFirstStart, requireFounded } = await import('./opening.ts')
+  requireFounded(directory)
   const cluster = newCluster(dataDir, shape)
   if (flags.listen !== undefined && isRehearsal(cluster.directory)) {
     throw new UsageError(
@@ -103,7 +115,7 @@ async function runUp(flags: OptionValues, duties: readonly Duty[]): Promise<numb
   return await up(cluster, {
     ...options,
     duties,
-    ...(flags.seed && { beforeReady: addDemoItems }),
+    beforeReady: flags.seed ? addDemoItems : () => finishFirstStart(cluster),
   })
 }
 
@@ -117,7 +129,10 @@ export function addStartServerGroupCommand(program: Command, duties: readonly Du
     .action(async (group: Group, { dataDir }) => {
       const { startServerGroup } = await import('./start-server-group.ts')
       const { attemptStart } = await import('./failed-start.ts')
-      const start = () => startServerGroup(joinedCluster(dataDir), group, duties)
-      process.exitCode = await attemptStart(dataDir, start)
+      const { requireFounded } = await import('./opening.ts')
+      process.exitCode = await attemptStart(dataDir, () => {
+        requireFounded(openDirectory(dataDir))
+        return startServerGroup(joinedCluster(dataDir), group, duties)
+      })
     })
 }

@@ -13,9 +13,15 @@ export async function listenProblems({ listenAddress }: ClusterConfig): Promise<
   ]
 }
 
+/** The further address of the office and the cluster page. A network gets them only on request. */
+export function sitesAddress({ listenAddress, exposesAll }: ClusterConfig): string | undefined {
+  return exposesAll || !isOpen(listenAddress) ? listenAddress : undefined
+}
+
 /** The sites whose ports must be free. Without LISTEN_ADDRESS they would take other ones. */
 export function fixedSites(config: ClusterConfig): (ListenAddress & { readonly name: string })[] {
-  const { listenAddress: alsoAt, officeServers } = config
+  const { officeServers } = config
+  const alsoAt = sitesAddress(config)
   if (alsoAt === undefined) return []
   const { page, office } = siteAddresses(config)
   return [
@@ -25,10 +31,14 @@ export function fixedSites(config: ClusterConfig): (ListenAddress & { readonly n
 }
 
 /** Follows the addresses that `up` prints. It begins with a line break, unless it is empty. */
-export function listenNote({ listenAddress, officeServers, tls }: ClusterConfig): string {
+export function listenNote(config: ClusterConfig): string {
+  const { listenAddress, officeServers, tls } = config
   if (listenAddress === undefined) return ''
   const which = officeServers.length === 0 ? 'These' : 'Except for the office, these'
-  const note = `\n${which} ports are open at ${listenAddress}, too.`
+  const note =
+    sitesAddress(config) === undefined
+      ? `\nThe shop and the desk are open at ${listenAddress}, too. The rest needs --expose-all.`
+      : `\n${which} ports are open at ${listenAddress}, too.`
   if (!isOpen(listenAddress) || tls !== undefined) return note
   return `${note} Without TLS, others on that network can read passwords.`
 }

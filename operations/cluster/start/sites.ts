@@ -4,9 +4,11 @@ import type { ServedOffice } from '../../../office/server/serve.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { Cluster } from '../cluster.ts'
 import { hasPartners } from '../consortium/home.ts'
+import { isDemo } from '../directory/no-demo.ts'
 import { mayLackOperators } from '../office/calls.ts'
 import { startOffice } from '../office/start.ts'
 import { serveLocalClusterPage } from '../page/server.ts'
+import { sitesAddress } from './listen.ts'
 
 export type Sites = {
   readonly clusterPage: string
@@ -20,8 +22,10 @@ export type Sites = {
 }
 
 export async function openSites(cluster: Cluster): Promise<Sites> {
-  const alsoAt = cluster.config.listenAddress
-  const page = await serveLocalClusterPage(cluster, { hasControls: true, alsoAt })
+  const alsoAt = sitesAddress(cluster.config)
+  // Its buttons kill processes, and make up sellers and items.
+  const hasControls = isDemo(cluster.directory)
+  const page = await serveLocalClusterPage(cluster, { hasControls, alsoAt })
   const [office, lacksOperators, isInConsortium] = await Promise.all([
     officeOf(cluster, page.url),
     mayLackOperators(cluster),
@@ -55,8 +59,8 @@ export async function openSites(cluster: Cluster): Promise<Sites> {
 
 /** The marketplace does not need the office, so an address that cannot be used does not stop it. */
 async function officeOf(cluster: Cluster, clusterPage: string): Promise<ServedOffice> {
-  const { officeServers, listenAddress: alsoAt } = cluster.config
-  const [address] = officeServers
+  const alsoAt = sitesAddress(cluster.config)
+  const [address] = cluster.config.officeServers
   if (address === undefined) return await startOffice(cluster, { alsoAt, clusterPage })
   try {
     return await startOffice(cluster, { address, clusterPage })

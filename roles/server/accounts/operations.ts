@@ -24,6 +24,7 @@ import type { RoleOptions } from '../process.ts'
 import { bearerToken, newToken, tokenHash } from '../sessions.ts'
 import { keyOf } from '../writes.ts'
 import { addDeletion } from './deletion.ts'
+import { refuseDemoPassword } from './demo-password.ts'
 import { addEmailOperations } from './email-operations.ts'
 import { addLinkOperations } from './link-operations.ts'
 import type { Checked } from './logins.ts'
@@ -57,6 +58,7 @@ export function addAccountOperations(
     operations.createAccount(view.schema, { isBuyer: sessions.role === 'BUYER' }),
     async ({ request, response, body: wanted, deadline }) => {
       attempts.count(request)
+      refuseDemoPassword(wanted.password, request.ip ?? '', options.config)
       const reply = await ('email' in wanted
         ? signUp({ request, response, deadline }, wanted, { ...options, checkPassword })
         : createAccount(request, response, wanted, deadline, options))

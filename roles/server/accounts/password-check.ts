@@ -15,6 +15,7 @@ import { unkeyedContext, type WriteContext, writeOnce } from '../groups.ts'
 import type { RoleOptions } from '../process.ts'
 import type { Role } from '../sessions.ts'
 import { keyOf } from '../writes.ts'
+import { refuseDemoPassword } from './demo-password.ts'
 import { type Checked, findLogin } from './logins.ts'
 import { KeyedQueues } from './task-queue.ts'
 
@@ -61,6 +62,7 @@ async function checkPassword(
   { username, password, isUsername, signUp, requestId = '' }: Attempt,
   options: RoleOptions,
 ): Promise<Checked | undefined> {
+  refuseDemoPassword(password, request.ip ?? '', options.config)
   const { failedLoginsPerWindow: limit, windowSeconds } = options.config.rateLimits
   const tidy = tidyEmail(username)
   const email = !isUsername && isEmail(tidy) ? tidy : undefined
