@@ -53,5 +53,10 @@ while IFS= read -r line; do
     echo "Added $name to $hosts."
   fi
 done <<<"$settings"
+# The lines by which an older .env shows this do not fit several machines.
+if ! grep -Eq '^ *(export +)?PUBLIC *=' "$hosts" && on "$first" "sudo -n test -e $data/public.json"; then
+  echo PUBLIC=yes >>"$hosts"
+  echo "Added PUBLIC to $hosts."
+fi
 echo "Check the settings in $hosts, and add those that it got from its environment."
 echo "Files that they name must be on all machines. Then run deploy.sh."

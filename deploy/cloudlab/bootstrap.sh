@@ -30,6 +30,7 @@
 #                      has left. It counts instead of their lines in the hosts file.
 #   hosts.next         the hosts file that deploy.sh applies in the turn of this machine
 #   data/              DATA_DIR. Without CloudLab, put the secret into data/cluster-secret first.
+#   accepted           a public marketplace has had its data directory on this machine
 #   service/           the home folder of agora-service
 #   GROUP.log          what ./agora start-server-group GROUP says
 # shellcheck source-path=SCRIPTDIR
@@ -174,7 +175,7 @@ exec \"\$@\"" 'chmod 755'
 
 # Starts the groups of this machine, or only one. Restarts those that run with something older.
 step_services() {
-  local groups programs version group digest started=()
+  local groups accepted programs version group digest started=()
   groups=$(ask groups "$hosts")
   programs=$({
     readlink -f "$home/node"
@@ -182,6 +183,11 @@ step_services() {
     as_data_owner cat "$secret"
   } | sha256sum)
   mkdir -p "$home/started"
+  # Only once for each machine. Later, an empty data directory is a disk that is not mounted.
+  if [ ! -s "$home/accepted" ]; then
+    accepted=$(ask accept "$hosts")
+    [ -z "$accepted" ] || write "$home/accepted" "$accepted"
+  fi
   # All groups must stop before their user can change, so that is not done for the sake of one.
   if has_systemd && { [ -z "$1" ] || is_handed_over || ! runs_something; }; then confine; fi
   for group in $(known_groups); do

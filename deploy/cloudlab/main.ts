@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { text as readAll } from 'node:stream/consumers'
 import { ClusterDirectory } from '../../operations/cluster/directory.ts'
+import { markPublic, readPublicMark } from '../../operations/cluster/directory/public-mark.ts'
 import type { ClusterConfig } from '../../operations/cluster/config.ts'
 import { planCluster } from '../../operations/cluster/plan.ts'
 import { isThisMachine, onThisMachine } from '../../operations/cluster/preflight/ports.ts'
@@ -49,6 +50,8 @@ const commands: Readonly<Record<string, Command>> = {
   groups: async (text, path) => await groupsHere(parseHosts(text, path)),
   /** From a hosts file: what may be the paths of files that its processes read. */
   files: (text, path) => pathsIn(parseHosts(text, path).settings).join('\n'),
+  /** From a hosts file: lets a public marketplace start in the data directory, and says so. */
+  accept: (text, path) => acceptDirectory(configWithSecret(parseHosts(text, path))),
   /** From a new hosts file, and the one that this machine has: fails if the new one cannot work. */
   check,
   /** From a hosts file, and the processes that nobody waits for: the steps of roll.sh. */
@@ -67,6 +70,12 @@ const commands: Readonly<Record<string, Command>> = {
   answers: (text, path, name) => untilAnswers(configWithSecret(parseHosts(text, path)), name),
   votes: (text, path, name) => untilVotes(configWithSecret(parseHosts(text, path)), name),
   retire: (_text, _path, name) => retire(directory, name),
+}
+
+function acceptDirectory({ isPublic, shopName: name }: ClusterConfig): string {
+  if (!isPublic) return ''
+  if (readPublicMark(directory) === undefined) markPublic(directory, { name })
+  return directory.path
 }
 
 async function requireOwnAddress(file: HostsFile): Promise<void> {

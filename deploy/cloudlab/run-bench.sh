@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures the marketplace from the machine `client`, and prints the report. It adds items and buys
-# those of others, so never run it on a marketplace that real people use.
+# those of others, so a public marketplace refuses it.
 #
 #   run-bench.sh HOSTS [OPTIONS OF ./agora bench] > report.md
 #   run-bench.sh HOSTS --clients 10,100 --seconds 30 > report.md

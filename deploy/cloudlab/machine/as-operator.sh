@@ -15,7 +15,7 @@ as_service() {
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
 for path in $(cd / && as_service find "$data/" -maxdepth 1 -type f -regextype posix-extended \
-  -regex '.*/(cluster-secret|keep-secret|(currency|(known-)?members|pinned-[a-z0-9]+)\.json)' -printf '%f\n'); do
+  -regex '.*/(cluster-secret|keep-secret|(currency|public|(known-)?members|pinned-[a-z0-9]+)\.json)' -printf '%f\n'); do
   (umask 077 && cd / && as_service cat "$data/$path" >"$copy/$path")
 done
 

@@ -51,6 +51,7 @@ install_service() {
 Description=Agora: %i
 Wants=network-online.target
 After=network-online.target
+$({ echo "$home" && data_folders; } | sed 's/%/%%/g; s/.*/RequiresMountsFor="&"/')
 # The disk and the addresses of a machine may come late.
 StartLimitIntervalSec=0
 
@@ -63,6 +64,8 @@ Restart=on-failure
 RestartSec=2
 # The command stops its processes in order.
 KillMode=mixed
+# If the kernel kills a process for its memory, the others go on, and the command restarts it.
+OOMPolicy=continue
 LimitNOFILE=65536
 $(confinement)
 
