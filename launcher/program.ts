@@ -11,7 +11,7 @@ import {
   addRestartCommand,
 } from '../operations/cluster/control/command-line.ts'
 import { addDoctorCommand } from '../operations/doctor/command-line.ts'
-import { addInitCommand } from '../operations/init/command-line.ts'
+import { addAcceptDataDirCommand, addInitCommand } from '../operations/init/command-line.ts'
 import { addMembersCommands } from '../operations/cluster/members/command-line.ts'
 import { addCompareCommand } from '../operations/cluster/compare/command-line.ts'
 import { addRefuseCommand } from '../operations/cluster/refuse/command-line.ts'
@@ -76,6 +76,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addRefuseCommand,
     addCompareCommand,
     (program) => addStartServerGroupCommand(program, duties),
+    addAcceptDataDirCommand,
     addSecretCommands,
   ],
   'Test failures and measure:': [addFaultCommands, addTestPrograms],

@@ -14,14 +14,14 @@ export async function completeAnswers(given: Answers, unasked: Unasked): Promise
     const question = questions[topic]
     const problemWith = (text: string): string | undefined => {
       if (text.trim() === '' && question.isRequired) return 'an answer'
+      const own = question.check?.(text.trim(), answers)
       const found = problemsOf(settingsOf({ ...answers, [topic]: text.trim() }, unasked))
-      return question.variables.map((name) => found.get(name)).find(Boolean)
+      return own ?? question.variables.map((name) => found.get(name)).find(Boolean)
     }
-    if (question.isAsked?.(answers) === false) {
+    if (question.only?.when(answers) === false) {
       // The environment may have keys for another purpose.
       if (given[topic] && question.environment === undefined) {
-        const needed = topic === 'backupRegion' ? 'a bucket in --backups' : flagOf('smtpUrl')
-        problems.push(`${flagOf(topic)} needs ${needed}.`)
+        problems.push(`${flagOf(topic)} needs ${question.only.needs}.`)
       }
       continue
     }
@@ -31,13 +31,14 @@ export async function completeAnswers(given: Answers, unasked: Unasked): Promise
     const problem = problemWith(text)
     const isFollowUp = given[topic] === undefined && usual !== '' && problems.length > 0
     if (problem !== undefined && !isFollowUp) {
-      problems.push(`${flagOf(topic)}${text.trim() ? `: expected ${problem}` : ' is missing'}.`)
+      const isMissing = text.trim() === '' && question.isRequired
+      problems.push(`${flagOf(topic)}${isMissing ? ' is missing' : `: expected ${problem}`}.`)
     }
     answers = { ...answers, [topic]: text.trim() }
   }
   const [other] = problemsOf(settingsOf(answers, unasked))
   if (problems.length === 0 && other !== undefined) {
-    problems.push(`With this --base-port, ${other[0]} is not valid: expected ${other[1]}.`)
+    problems.push(`With these answers and flags, ${other[0]} is not valid: expected ${other[1]}.`)
   }
   if (problems.length === 0) return answers
   throw new UsageError([...problems, 'Nothing was written. See ./agora init --help.'].join('\n'))

@@ -43,6 +43,21 @@ it('writes paths so that systemd takes them as they are', () => {
   )
 })
 
+it('waits for its disks, but needs only that of the data', () => {
+  const lines = unitText({ ...service, backupDir: '/mnt/other-disk/.ü' }).split('\n')
+  expect(lines).toContain('RequiresMountsFor="/home/ann/$agora" "/data"')
+  expect(lines).toContain(
+    'After=mnt.mount mnt-other\\x2ddisk.mount mnt-other\\x2ddisk-.\\xc3\\xbc.mount',
+  )
+  expect(lines.join()).not.toContain('mkdir')
+})
+
+it('goes on if the kernel kills one process, like the services of deploy.sh', () => {
+  for (const unit of [unitText(service), shipped('deploy/cloudlab/machine/services.sh')]) {
+    expect(unit).toMatch(/^OOMPolicy=continue$/m)
+  }
+})
+
 it('lets Caddy wait as long as nginx, for each path', () => {
   const caddyfile = serviceFiles({ settings, ...servers })[1]?.text ?? ''
   const nginx = shipped('deploy/nginx/agora.conf')

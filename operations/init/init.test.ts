@@ -4,13 +4,21 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { readSettings, readValues } from '../../platform/settings/env-file.ts'
 import { problemsIn } from '../../platform/settings/problems.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { listenLocally } from '../../platform/testing/listen.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { readKeyFile } from '../backup/sealed/keys.ts'
 import { backupName } from '../backup/store/names.ts'
+import { ClusterDirectory } from '../cluster/directory.ts'
+import { readPublicMark } from '../cluster/directory/public-mark.ts'
 import { type InitFlags, init } from './init.ts'
 
 const needed = { name: 'Souk', currency: 'eur', shop: 'https://Shop.example/', basePort: 5000 }
+const stripe = {
+  payments: 'stripe',
+  stripeKey: 'rk_test_12345678',
+  stripeWebhookSecret: 'whsec_12345678',
+}
 let folder: string
 let said: string
 
@@ -31,12 +39,20 @@ afterEach(() => vi.restoreAllMocks())
 
 it('writes the settings of a public site with data and a secret of its own', async () => {
   await run({ smtpUrl: 'smtps://ann:secret@mail.example' })
-  expect(fs.readdirSync(folder).sort()).toEqual(['.env', 'Caddyfile', 'agora.service'])
+  expect(fs.readdirSync(folder).sort()).toEqual([
+    '.agora-live',
+    '.env',
+    'Caddyfile',
+    'agora.service',
+  ])
   expect(fs.statSync(at('.env')).mode & 0o777).toBe(0o600)
   expect(problemsIn(readSettings(at('.env')))).toEqual([])
   expect(readValues(at('.env'))).toMatchObject({
     SHOP_NAME: 'Souk',
     CURRENCY: 'EUR',
+    PUBLIC: 'yes',
+    PAYMENT_PROVIDER: 'none',
+    COMMISSION_PERCENT: '0',
     SHOP_URLS: 'https://shop.example',
     DESK_URLS: 'https://desk.shop.example',
     MAIL_FROM: 'shop@shop.example',
@@ -52,6 +68,34 @@ it('writes the settings of a public site with data and a secret of its own', asy
   expect(said).not.toContain('secret@')
 })
 
+it.each<[Partial<InitFlags>, object]>([
+  [
+    { payments: 'test', commission: '7.5' },
+    { PAYMENT_PROVIDER: 'mock', COMMISSION_PERCENT: '7.5' },
+  ],
+  [
+    { ...stripe, stripeKey: 'rk_live_12345678', smtpUrl: 'smtps://mail.example' },
+    {
+      PAYMENT_PROVIDER: 'stripe',
+      STRIPE_SECRET_KEY: 'rk_live_12345678',
+      STRIPE_WEBHOOK_SECRET: 'whsec_12345678',
+      STRIPE_MARKETPLACE: 'shop.example',
+    },
+  ],
+])('writes how buyers pay: %j', async (flags, settings) => {
+  expect(await run(flags)).toBe(exitCodes.ok)
+  expect(readValues(at('.env'))).toMatchObject(settings)
+  expect(said).not.toContain('12345678')
+})
+
+it('founds the data directory, also on another disk', async () => {
+  const dataDir = join(temporaryFolder(), 'data')
+  await run({ dataDir })
+  expect(readValues(at('.env')).DATA_DIR).toBe(dataDir)
+  const mark = readPublicMark(new ClusterDirectory(dataDir))
+  expect(mark).toEqual({ name: 'Souk', awaits: 'first start' })
+})
+
 it.each(['C# $HOME', "Ann's", `Ann's "Best" \\n`, 'سوق 100%'])(
   'keeps the name %s',
   async (name) => {
@@ -61,13 +105,14 @@ it.each(['C# $HOME', "Ann's", `Ann's "Best" \\n`, 'سوق 100%'])(
 )
 
 it('makes a key file for backups, which .env cannot replace', async () => {
-  await run({ backups: at('my backups') })
+  expect(await run({ backups: at('my backups') })).toBe(exitCodes.conflict)
   const key = await readKeyFile(at('agora-backup.key'))
   expect(fs.statSync(at('agora-backup.key')).mode & 0o777).toBe(0o600)
   const settings = readValues(at('.env'))
   expect(settings).toMatchObject({ BACKUP_KEY: key.setting, BACKUP_DIR: at('my backups') })
   expect(fs.readFileSync(at('.env'), 'utf8') + said).not.toContain(key.identity)
-  expect(said).toContain('OFF THIS MACHINE')
+  expect(said).toContain('init is not finished')
+  expect(said).not.toContain('systemctl')
   expect(said).toContain('is on the same disk as the data')
 })
 
@@ -104,7 +149,12 @@ it.each<[Partial<InitFlags>, string]>([
   [{ backups: 's3://mine' }, '--backups: expected a URL that begins with https://'],
   [{ backups: 'http://127.0.0.1/mine' }, '--backup-secret-key is missing'],
   [{ backups: '/dev/null/backups' }, 'Backups need a folder that you can write to'],
-  [{ basePort: 65_000 }, 'With this --base-port'],
+  [{ basePort: 65_000 }, 'With these answers and flags'],
+  [{ payments: 'mock' }, '--payments: expected stripe or test'],
+  [{ payments: 'stripe' }, '--stripe-key is missing.\n--stripe-webhook-secret is missing'],
+  [{ ...stripe, stripeKey: 'pk_test_12345678' }, '--stripe-key: expected a secret or restricted'],
+  [{ ...stripe, stripeKey: 'sk_live_12345678' }, '--smtp-url: expected a mail server'],
+  [{ commission: '120' }, '--commission: expected'],
 ])('refuses %j, and writes nothing', async (flags, message) => {
   await expect(run(flags)).rejects.toThrow(message)
   expect(fs.readdirSync(folder)).toEqual([])

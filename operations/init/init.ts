@@ -3,8 +3,13 @@ import { randomBytes } from 'node:crypto'
 import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
 import { AppError, messageOf } from '../../common/errors.ts'
+import { isLive } from '../../integrations/stripe/config.ts'
 import { loadConfig, settingsAtStart } from '../../platform/config.ts'
+import { namesOrNone } from '../../platform/missing-files.ts'
+import { liveDataDir } from '../../platform/public-config.ts'
+import { addToFile } from '../../platform/settings/add-to-file.ts'
 import { settingsPath } from '../../platform/settings/env-file.ts'
+import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { write } from '../../platform/terminal/style.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -13,15 +18,21 @@ import { backupsAmong } from '../backup/store/names.ts'
 import { openStore } from '../backup/store/open.ts'
 import { plannedCluster } from '../cluster/cluster.ts'
 import { type ClusterConfig, clusterConfig } from '../cluster/config.ts'
-import { openDirectory } from '../cluster/directory.ts'
+import { formatMachineKey } from '../cluster/config/backup-key.ts'
+import { type ClusterDirectory, openDirectory } from '../cluster/directory.ts'
+import { whyNotFounded, whyNotMounted } from '../cluster/directory/founded.ts'
+import { missingMount } from '../cluster/directory/mounts.ts'
+import { markPublic, readPublicMark } from '../cluster/directory/public-mark.ts'
 import { runningParts } from '../cluster/processes/running.ts'
 import { completeAnswers } from './answers.ts'
 import { fileNames, isTaken, type ServiceFile, serviceFiles, typed } from './files.ts'
+import { howToFinish, howToMove, proveKeyMoved } from './key-proof.ts'
 import type { Answers } from './questions.ts'
-import { liveDataDir, settingsOf, settingsText } from './settings.ts'
+import { settingsOf, settingsText } from './settings.ts'
 
 export type InitFlags = Answers & {
   readonly basePort: number
+  readonly dataDir?: string
   readonly localAuthority?: boolean
   readonly sharedStore?: boolean
 }
@@ -30,43 +41,76 @@ type NewFile = { readonly path: string; readonly text: string; readonly isSecret
 
 const bucketWaitMs = 15_000
 
-/** `folder` gets the files. Throws UsageError, or the error of the file system. */
-export async function init(flags: InitFlags, folder = dirname(settingsPath)): Promise<void> {
+/**
+ * `folder` gets the files. Resolves with the exit code. Throws UsageError, or the error of the file
+ * system.
+ */
+export async function init(flags: InitFlags, folder = dirname(settingsPath)): Promise<ExitCode> {
   const at = (name: string): string => join(folder, name)
+  const directory = openDirectory(flags.dataDir ?? at(liveDataDir))
   // Before the questions, so that nobody answers them in vain.
+  refuseUnfinished(directory, at('.env'))
   refuseTaken(['.env', ...Object.values(fileNames)].map(at))
-  refuseOtherMarketplaces(folder)
+  refuseOtherMarketplaces(directory, folder)
   const { key, text: keyText } = await newKey()
   const unasked = {
     secret: randomBytes(32).toString('base64url'),
     backupKey: key.setting,
     basePort: flags.basePort,
+    dataDir: flags.dataDir === undefined ? liveDataDir : directory.path,
+    stripeApiUrl: process.env.STRIPE_API_URL ?? '',
     isLocalAuthority: flags.localAuthority === true,
   }
   const answers = await completeAnswers(flags, unasked)
   const settings = settingsOf(answers, unasked)
-  const config = loadConfig(clusterConfig, { ...settings, DATA_DIR: at(liveDataDir) })
-  const { sellerServers: sellers, buyerServers: buyers, backups } = config
+  const config = loadConfig(clusterConfig, { ...settings, DATA_DIR: directory.path })
+  const { sellerServers: sellers, buyerServers: buyers, backups, shopName: name } = config
   const service = serviceFiles({ settings, sellers, buyers, folder })
   if (backups?.store.kind === 'folder') makeBackupFolder(backups.store.path)
   if (!flags.sharedStore) await refuseUsedStore(config)
-  const warnings = [...(await backupWarnings(config, folder)), ...serviceWarnings(folder)]
-  if (config.mail.smtp === undefined) warnings.push('Without SMTP_URL, no emails are sent.')
   const keyFile = { path: at(fileNames.key), text: keyText, isSecret: true }
-  writeAll([
+  const files = [
     { path: at('.env'), text: settingsText(answers, unasked), isSecret: true },
     ...service,
     ...(backups === undefined ? [] : [keyFile]),
+  ]
+  writeAll(files, () =>
+    markPublic(directory, { name, awaits: backups ? 'backup key' : 'first start' }),
+  )
+  printWarnings([
+    ...(await warningsAbout(config)),
+    ...[folder, unasked.dataDir].flatMap(serviceWarnings),
   ])
   if (backups !== undefined) {
-    say(`
-Move ${typed(keyFile.path)} OFF THIS MACHINE, and keep it in two places. Note with it where
-the backups are. Agora does not need it here, and without it nobody can restore a backup.`)
+    const toMove = { path: keyFile.path, setting: key.setting }
+    if (!process.stdin.isTTY) {
+      say(`\n${howToMove(toMove)}\n\n${howToFinish}`)
+      return exitCodes.conflict
+    }
+    say('')
+    await proveKeyMoved(toMove)
+    markPublic(directory, { name, awaits: 'first start' })
   }
-  printCommands(service, warnings)
-  say(`
-The shop then opens at ${settings.SHOP_URLS}, and the desk at ${settings.DESK_URLS}.
-To get into the office: ./agora operators add NAME`)
+  printOpening(service, config)
+  return exitCodes.ok
+}
+
+/** `./agora init --finish`. Throws like init(). */
+export async function finishInit(): Promise<void> {
+  const { config, directory } = plannedCluster(undefined)
+  const mark = readPublicMark(directory)
+  if (mark?.awaits === undefined) {
+    throw new UsageError(
+      `There is nothing to finish: no new marketplace waits in ${directory.path}.`,
+    )
+  }
+  const { sellerServers: sellers, buyerServers: buyers, backups } = config
+  if (mark.awaits === 'backup key' && backups !== undefined) {
+    const path = join(dirname(settingsPath), fileNames.key)
+    await proveKeyMoved({ path, setting: formatMachineKey(backups.key) })
+  }
+  markPublic(directory, { ...mark, awaits: 'first start' })
+  printOpening(serviceFiles({ settings: settingsAtStart(), sellers, buyers }), config)
 }
 
 /** For a marketplace that has its settings already. Throws like init(). */
@@ -75,10 +119,13 @@ export function initFromEnv(): void {
   if (!isTaken(settingsPath)) {
     throw new UsageError(`There is no ${settingsPath}. ./agora init without flags writes one.`)
   }
-  const { config } = plannedCluster(undefined)
+  const { config, directory } = plannedCluster(undefined)
   const { sellerServers: sellers, buyerServers: buyers, backups } = config
   const service = serviceFiles({ settings: settingsAtStart(), sellers, buyers })
   refuseTaken(service.map(({ path }) => path))
+  // It founds no public marketplace, because its data may only be on a disk that is not mounted.
+  const problem = whyNotFounded(directory)
+  if (problem !== undefined) throw new UsageError(`${problem}\nNothing was written.`)
   if (backups?.store.kind === 'folder') makeBackupFolder(backups.store.path)
   const warnings = serviceWarnings(folder)
   if (service.length === 1) {
@@ -86,8 +133,20 @@ export function initFromEnv(): void {
   } else if (config.trustedProxies.length === 0) {
     warnings.push('Set TRUSTED_PROXIES=loopback, or all clients share the limits of one address.')
   }
-  writeAll(service)
-  printCommands(service, warnings)
+  writeAll(service, () => {
+    const hasShop = config.siteUrls.buyer.length > 0 && settingsAtStart().PUBLIC === undefined
+    // The service can write only to a folder that exists when it starts.
+    if (!config.isPublic && !hasShop) return directory.create()
+    markPublic(directory, readPublicMark(directory) ?? { name: config.shopName })
+    addToFile(settingsPath, { PUBLIC: 'yes' }, 'It starts only in its own data directory.')
+  })
+  printWarnings(warnings)
+  printCommands(service)
+}
+
+function refuseUnfinished(directory: ClusterDirectory, settingsFile: string): void {
+  const isUnfinished = readPublicMark(directory)?.awaits === 'backup key' && isTaken(settingsFile)
+  if (isUnfinished) throw new UsageError(howToFinish)
 }
 
 function refuseTaken(paths: readonly string[]): void {
@@ -102,10 +161,14 @@ function refuseTaken(paths: readonly string[]): void {
   )
 }
 
-function refuseOtherMarketplaces(folder: string): void {
-  const dataDir = join(folder, liveDataDir)
-  // An empty folder may be a disk that is meant for the data.
-  if (fs.existsSync(dataDir) && fs.readdirSync(dataDir).some((name) => name !== 'lost+found')) {
+/** What a new disk has, or an earlier `init` whose marketplace has never run. */
+const noData = ['lost+found', 'public.json', 'notices.json']
+
+function refuseOtherMarketplaces(directory: ClusterDirectory, folder: string): void {
+  const { path: dataDir } = directory
+  const ofMount = whyNotMounted(directory)
+  if (ofMount !== undefined) throw new UsageError(`${ofMount}\nNothing was written.`)
+  if (namesOrNone(dataDir).some((name) => !noData.includes(name))) {
     throw new UsageError(
       `Nothing was written, because ${typed(dataDir)} has the data of a marketplace, which a new ` +
         'secret would lock. Put its .env back, or move that folder away.',
@@ -119,6 +182,12 @@ function refuseOtherMarketplaces(folder: string): void {
 
 /** The service can write only to a folder that exists when it starts. */
 function makeBackupFolder(path: string): void {
+  const point = missingMount(path)
+  if (point !== undefined) {
+    throw new UsageError(
+      `Nothing was written, because ${path} belongs on the disk that /etc/fstab has for ${point}. Mount it.`,
+    )
+  }
   try {
     fs.mkdirSync(path, { recursive: true, mode: 0o700 })
     fs.accessSync(path, fs.constants.W_OK)
@@ -140,13 +209,19 @@ async function refuseUsedStore({ backups }: ClusterConfig): Promise<void> {
   To open a new one beside it: add --shared-store, and keep the two key files apart`)
 }
 
-async function backupWarnings({ backups }: ClusterConfig, folder: string): Promise<string[]> {
+async function warningsAbout(config: ClusterConfig): Promise<string[]> {
+  const warnings = await backupWarnings(config)
+  if (config.mail.smtp === undefined) warnings.push('Without SMTP_URL, no emails are sent.')
+  return warnings
+}
+
+async function backupWarnings({ backups, dataDir }: ClusterConfig): Promise<string[]> {
   if (backups === undefined) {
     return ['No backups are made: see docs/operating/backup.md. Until then, keep a copy of .env.']
   }
   const { store } = backups
   if (store.kind === 'folder') {
-    const isSameDisk = fs.statSync(store.path).dev === fs.statSync(folder).dev
+    const isSameDisk = fs.statSync(store.path).dev === fs.statSync(dataDir).dev
     const warning = `${store.path} is on the same disk as the data, and would die with it.`
     return [...(isSameDisk ? [warning] : []), ...serviceWarnings(store.path)]
   }
@@ -164,8 +239,8 @@ function serviceWarnings(path: string): string[] {
   return [`The service has temporary folders of its own, so it will not find ${path}.`]
 }
 
-/** If one cannot be written, as on a full disk, the others are removed again. */
-function writeAll(files: readonly NewFile[]): void {
+/** If one cannot be written, as on a full disk, or if `lastStep` throws, all are removed again. */
+function writeAll(files: readonly NewFile[], lastStep: () => void): void {
   const created: string[] = []
   try {
     for (const { path, text, isSecret } of files) {
@@ -178,6 +253,7 @@ function writeAll(files: readonly NewFile[]): void {
         fs.closeSync(file)
       }
     }
+    lastStep()
   } catch (error) {
     for (const path of created) fs.rmSync(path)
     throw new Error(`Nothing was written: ${messageOf(error)}`, { cause: error })
@@ -185,9 +261,29 @@ function writeAll(files: readonly NewFile[]): void {
   say(`Written: ${created.map(typed).join(' ')}`)
 }
 
-/** Only the commands go to standard output. */
-function printCommands(service: readonly ServiceFile[], warnings: readonly string[]): void {
+function printWarnings(warnings: readonly string[]): void {
   if (warnings.length > 0) say(`\n${warnings.map((text) => `warning: ${text}`).join('\n')}`)
+}
+
+function printOpening(service: readonly ServiceFile[], config: ClusterConfig): void {
+  printCommands(service)
+  say(`
+The shop then opens at ${config.siteUrls.buyer}, and the desk at ${config.siteUrls.seller}.
+${aboutPayments(config)}
+New sellers wait for your approval. To get into the office: ./agora operators add NAME`)
+}
+
+function aboutPayments(config: ClusterConfig): string {
+  if (isLive(config)) return 'Buyers pay real money.'
+  const now =
+    config.paymentProvider === 'none'
+      ? 'People can browse, but not buy.'
+      : 'Buyers pay with test cards, and no money moves.'
+  return `${now} To take real money: docs/operating/stripe.md`
+}
+
+/** Only the commands go to standard output. */
+function printCommands(service: readonly ServiceFile[]): void {
   say('\nThese commands install and start it:')
   for (const command of service.flatMap(({ commands }) => commands)) {
     write('stdout', `  ${command}\n`)

@@ -1,10 +1,15 @@
 /** What `./agora init` asks, in this order. Each answer can also be given as a flag. */
+import { isTestKey } from '../../integrations/stripe/config.ts'
 
 export type Topic =
   | 'name'
   | 'currency'
   | 'shop'
   | 'desk'
+  | 'payments'
+  | 'stripeKey'
+  | 'stripeWebhookSecret'
+  | 'commission'
   | 'smtpUrl'
   | 'mailFrom'
   | 'operatorEmail'
@@ -23,15 +28,22 @@ export type Question = {
   /** The variables that it sets. Their problems are problems of this answer. */
   readonly variables: readonly string[]
   readonly isRequired?: boolean
+  /** Checks what the configuration cannot. Returns what was expected instead. */
+  readonly check?: (answer: string, earlier: Answers) => string | undefined
   /** For a secret: other users of the machine can see a flag, but not the environment. */
   readonly environment?: string
   readonly isMasked?: boolean
-  readonly isAsked?: (earlier: Answers) => boolean
+  /** Without it, it is always asked. `needs` is for the message about a needless flag. */
+  readonly only?: { readonly when: (earlier: Answers) => boolean; readonly needs: string }
   readonly usual?: (earlier: Answers) => string
 }
 
 export const hasBucket = ({ backups = '' }: Answers): boolean => /^\w+:\/\//.test(backups)
-const hasMail = ({ smtpUrl }: Answers): boolean => Boolean(smtpUrl)
+export const hasStripe = ({ payments }: Answers): boolean => payments === 'stripe'
+
+const withBucket = { when: hasBucket, needs: 'a bucket in --backups' }
+const withStripe = { when: hasStripe, needs: '--payments stripe' }
+const withMail = { when: ({ smtpUrl }: Answers) => Boolean(smtpUrl), needs: '--smtp-url' }
 
 /** `shop.example` for what somebody has copied from a browser: `https://Shop.example/`. */
 export const hostIn = (answer = ''): string =>
@@ -67,11 +79,51 @@ export const questions: Readonly<Record<Topic, Question>> = {
     isRequired: true,
     usual: ({ shop }) => `desk.${hostIn(shop).replace(/^www\./, '')}`,
   },
+  payments: {
+    flag: '--payments <how>',
+    help: 'stripe, or test for made-up cards; without it, people can browse but not buy',
+    prompt: 'How buyers pay: stripe, or test for made-up cards (or nothing: no sales yet):',
+    // Stripe does not take every currency.
+    variables: ['CURRENCY'],
+    check: (answer) => (['', 'stripe', 'test'].includes(answer) ? undefined : 'stripe or test'),
+  },
+  stripeKey: {
+    flag: '--stripe-key <key>',
+    help: "Stripe's secret or restricted key; a live one takes real money",
+    prompt: "Stripe's secret or restricted key:",
+    variables: ['STRIPE_SECRET_KEY'],
+    isRequired: true,
+    environment: 'STRIPE_SECRET_KEY',
+    isMasked: true,
+    only: withStripe,
+  },
+  stripeWebhookSecret: {
+    flag: '--stripe-webhook-secret <secret>',
+    help: "the signing secret of Stripe's webhook for https://SHOP/webhooks/stripe",
+    prompt: 'Signing secret of its webhook (see docs/operating/stripe.md):',
+    variables: ['STRIPE_WEBHOOK_SECRET'],
+    isRequired: true,
+    environment: 'STRIPE_WEBHOOK_SECRET',
+    isMasked: true,
+    only: withStripe,
+  },
+  commission: {
+    flag: '--commission <percent>',
+    help: 'your share of each sale (default: 0)',
+    prompt: "Your commission in percent, from which you pay Stripe's fees:",
+    variables: ['COMMISSION_PERCENT'],
+    isRequired: true,
+    usual: () => '0',
+  },
   smtpUrl: {
     flag: '--smtp-url <url>',
     help: 'the mail server: smtps://user:password@host',
     prompt: 'Mail server, as smtps://user:password@host (or nothing):',
     variables: ['SMTP_URL'],
+    check: (answer, { stripeKey }) =>
+      answer === '' && stripeKey && !isTestKey(stripeKey)
+        ? 'a mail server, because sellers must hear of a changed bank account'
+        : undefined,
     environment: 'SMTP_URL',
     isMasked: true,
   },
@@ -80,7 +132,7 @@ export const questions: Readonly<Record<Topic, Question>> = {
     help: 'the sender of emails (default: shop@SHOP)',
     prompt: 'Sender of emails:',
     variables: ['MAIL_FROM'],
-    isAsked: hasMail,
+    only: withMail,
     usual: ({ shop }) => `shop@${hostIn(shop).replace(/^www\.|:\d+$/g, '')}`,
   },
   operatorEmail: {
@@ -88,7 +140,7 @@ export const questions: Readonly<Record<Topic, Question>> = {
     help: 'gets an email when something waits or is wrong',
     prompt: 'Your own address, for warnings (or nothing):',
     variables: ['OPERATOR_EMAIL'],
-    isAsked: hasMail,
+    only: withMail,
   },
   backups: {
     flag: '--backups <place>',
@@ -101,7 +153,7 @@ export const questions: Readonly<Record<Topic, Question>> = {
     help: "the bucket's region (default: us-east-1)",
     prompt: 'Region of the bucket:',
     variables: ['BACKUP_S3_REGION'],
-    isAsked: hasBucket,
+    only: withBucket,
     usual: () => 'us-east-1',
   },
   backupAccessKey: {
@@ -111,7 +163,7 @@ export const questions: Readonly<Record<Topic, Question>> = {
     variables: ['BACKUP_S3_ACCESS_KEY'],
     isRequired: true,
     environment: 'BACKUP_S3_ACCESS_KEY',
-    isAsked: hasBucket,
+    only: withBucket,
   },
   backupSecretKey: {
     flag: '--backup-secret-key <key>',
@@ -121,6 +173,6 @@ export const questions: Readonly<Record<Topic, Question>> = {
     isRequired: true,
     environment: 'BACKUP_S3_SECRET_KEY',
     isMasked: true,
-    isAsked: hasBucket,
+    only: withBucket,
   },
 }

@@ -7,7 +7,7 @@ import { expandHome } from '../../platform/settings/env-file.ts'
 import { clusterConfig } from '../cluster/config.ts'
 import { localAddresses } from '../cluster/plan.ts'
 import { isHostName } from './files.ts'
-import { type Answers, hasBucket, hostIn } from './questions.ts'
+import { type Answers, hasBucket, hasStripe, hostIn } from './questions.ts'
 
 /** What `init` makes or takes from flags, and does not ask for. */
 export type Unasked = {
@@ -15,16 +15,29 @@ export type Unasked = {
   /** The value for BACKUP_KEY. */
   readonly backupKey: string
   readonly basePort: number
+  /** The value for DATA_DIR. */
+  readonly dataDir: string
+  /** From the environment, for a stand-in. Empty: Stripe itself. */
+  readonly stripeApiUrl: string
   readonly isLocalAuthority: boolean
 }
 
 export type Settings = Readonly<Record<string, string>>
 
-/** The demo's data in `.agora` has accounts whose password is public. */
-export const liveDataDir = '.agora-live'
-
 /** Each group survives the end of one process, and all of it fits a small machine. */
 const shape = { customers: 3, products: 3, sellers: 2, buyers: 2 }
+
+function paymentSettings(answers: Answers, { stripeApiUrl }: Unasked): Settings {
+  if (!hasStripe(answers))
+    return { PAYMENT_PROVIDER: answers.payments === 'test' ? 'mock' : 'none' }
+  return {
+    PAYMENT_PROVIDER: 'stripe',
+    STRIPE_SECRET_KEY: answers.stripeKey ?? '',
+    STRIPE_WEBHOOK_SECRET: answers.stripeWebhookSecret ?? '',
+    STRIPE_MARKETPLACE: hostIn(answers.shop).replace(':', '-').slice(0, 60),
+    STRIPE_API_URL: stripeApiUrl,
+  }
+}
 
 /** By the comment above them. */
 function sections(answers: Answers, unasked: Unasked): Record<string, Settings> {
@@ -40,7 +53,11 @@ function sections(answers: Answers, unasked: Unasked): Record<string, Settings> 
     'The marketplace. Its currency can never change.': {
       SHOP_NAME: answers.name ?? '',
       CURRENCY: answers.currency?.toUpperCase() ?? '',
-      COMMISSION_PERCENT: '0',
+      PUBLIC: 'yes',
+    },
+    'Payments. docs/operating/stripe.md says how to go live.': {
+      ...paymentSettings(answers, unasked),
+      COMMISSION_PERCENT: answers.commission ?? '',
     },
     'Its public addresses. The Caddyfile has them, too.': {
       SHOP_URLS: `https://${hostIn(answers.shop)}`,
@@ -60,7 +77,7 @@ function sections(answers: Answers, unasked: Unasked): Record<string, Settings> 
     },
     'The processes on this machine.': {
       CLUSTER_SECRET: unasked.secret,
-      DATA_DIR: liveDataDir,
+      DATA_DIR: unasked.dataDir,
       ...addresses,
     },
   }

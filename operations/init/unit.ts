@@ -1,5 +1,6 @@
 /** The systemd unit of a marketplace on one machine. */
 import { dirname, join } from 'node:path'
+import { withoutLinks } from '../cluster/directory/mounts.ts'
 
 export type Service = {
   /** The operator. With any other user, her commands could not read the data directory. */
@@ -48,6 +49,15 @@ const quoted = (text: string): string => `"${literal(text).replace(/["\\]/g, '\\
 /** In a command, it also replaces variables. */
 const argument = (text: string): string => quoted(text).replaceAll('$', () => '$$')
 
+/** The units that could mount a disk at or above this path, named as systemd-escape does. */
+function mountUnitsOf(path: string): string[] {
+  if (path === dirname(path)) return []
+  const name = Buffer.from(path.slice(1))
+    .toString('latin1')
+    .replace(/^\.|[^\w:./]/g, (one) => `\\x${one.charCodeAt(0).toString(16).padStart(2, '0')}`)
+  return [...mountUnitsOf(dirname(path)), `${name.replaceAll('/', '-')}.mount`]
+}
+
 export function unitText(service: Service): string {
   const { user, folder, root, dataDir, backupDir } = service
   const path = [...new Set([dirname(service.node), ...systemPath])].join(':')
@@ -59,26 +69,38 @@ export function unitText(service: Service): string {
 ${outside} node ${argument(join(root, 'scripts/prepare.mjs'))}
 TimeoutStartSec=15min
 `
+  // systemd does not follow links when it looks for mounts.
+  const needed = new Set([root, dataDir].flatMap((one) => [one, withoutLinks(one)]))
+  const backupDisk = backupDir
+    ? `# It waits for the disk of the backups, but also sells without it.
+After=${mountUnitsOf(withoutLinks(backupDir)).join(' ')}
+`
+    : ''
   return `# Written by agora init. The settings are in .env, in the working directory.
 [Unit]
 Description=Agora
 Wants=network-online.target
 After=network-online.target remote-fs.target
-# The disks of a machine may come late.
+RequiresMountsFor=${[...needed].map(quoted).join(' ')}
+${backupDisk}# The disks of a machine may come late.
 StartLimitIntervalSec=0
 
 [Service]
 User=${user.username}
 WorkingDirectory=${literal(folder)}
 Environment=${quoted(`PATH=${path}`)}
-${outside} mkdir -p -m 700 ${argument(dataDir)}
 ${service.isClone ? build : ''}ExecStart=/bin/sh ${argument(join(root, 'agora'))} up
 # Not after ./agora down, which may be deleting the data.
 Restart=on-failure
 RestartSec=2
 # The command stops its processes in order.
 KillMode=mixed
+# If the kernel kills a process for its memory, the others go on, and the command restarts it.
+OOMPolicy=continue
 LimitNOFILE=65536
+# Without its data directory, it notes here that it has mailed the operator.
+RuntimeDirectory=agora
+RuntimeDirectoryPreserve=yes
 
 # The service can write only here. Change this line with DATA_DIR and BACKUP_DIR.
 ReadWritePaths=${ifPresent(writable)}

@@ -49,20 +49,25 @@ export function isKeyFile(path: string): boolean {
 /** Throws UsageError, RefusedFile, or the error of the file system. */
 export async function readKeyFile(path: string): Promise<OperatorKey> {
   if (!existsSync(path)) throw new UsageError(`There is no key file ${path}.`)
-  const found = readText(path).match(/\bAGE-SECRET-KEY-1\w*/gi) ?? []
+  return await keyInText(readText(path), path)
+}
+
+/** `source` names the text in messages. Throws UsageError. */
+export async function keyInText(text: string, source: string): Promise<OperatorKey> {
+  const found = text.match(/\bAGE-SECRET-KEY-1\w*/gi) ?? []
   const [identity, ...others] = new Set(found.map((one) => one.toUpperCase()))
   if (identity === undefined) {
     throw new UsageError(
-      `${path} is no key file: it has no line that begins with AGE-SECRET-KEY-1.`,
+      `${source} is no key file: it has no line that begins with AGE-SECRET-KEY-1.`,
     )
   }
   if (others.length > 0)
-    throw new UsageError(`${path} has several keys. Put one into its own file.`)
+    throw new UsageError(`${source} has several keys. Put one into its own file.`)
   try {
     return await keyOf(identity)
   } catch {
     // The library's message would repeat the key.
-    throw new UsageError(`The key in ${path} is mistyped or cut. Compare it with another copy.`)
+    throw new UsageError(`The key in ${source} is mistyped or cut. Compare it with another copy.`)
   }
 }
 
