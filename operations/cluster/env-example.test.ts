@@ -31,6 +31,7 @@ const common = new Set([
   'NODE_EXTRA_CA_CERTS',
   'NODE_OPTIONS',
   'PATH',
+  'RUNTIME_DIRECTORY',
   'SSL_CERT_DIR',
   'SSL_CERT_FILE',
   'SUDO_UID',

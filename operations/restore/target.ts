@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { Carried } from '../backup/sealed/carried.ts'
 import { type Cluster, clusterWith, lastShape } from '../cluster/cluster.ts'
 import { type ClusterDirectory, openDirectory } from '../cluster/directory.ts'
+import { whyNotMounted } from '../cluster/directory/founded.ts'
 import { madeWith } from '../cluster/directory/made-with.ts'
 import { type ClusterShape, planCluster } from '../cluster/plan.ts'
 import { environmentIn, isRehearsal } from '../cluster/directory/rehearsal.ts'
@@ -31,6 +32,8 @@ export function targetDirectory(options: TargetOptions): ClusterDirectory {
   const { dataDir, rehearse, keepPayments } = options
   const directory = rehearse ? rehearsalDirectory(dataDir) : openDirectory(dataDir)
   const { path } = directory
+  const ofMount = whyNotMounted(directory)
+  if (ofMount !== undefined) throw new UsageError(`${ofMount}\nNothing was changed.`)
   const purge = `./agora down --purge --data-dir ${path}`
   const mark = unfinishedRestore(directory)
   if (mark !== undefined && isRestoring(mark)) refuseUnfinishedRestore(directory)
