@@ -17,6 +17,8 @@ export type Deadline = {
   readonly waitsForUpgrade?: false
   /** See `unlessOutage`. It stays in this process. */
   readonly waitsInOutage?: false
+  /** For one call to a group: what the group must be (common/binding.ts). Undefined: anything. */
+  readonly expects?: string | undefined
   /** For reads only. Undefined: they are linearizable. */
   readonly older?: OlderData | undefined
 }

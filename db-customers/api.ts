@@ -12,6 +12,7 @@ import {
 } from '../replication/replica/group-client.ts'
 import type { CustomersDefinition } from './gen/index.ts'
 
+export type { GatedCall, PartsGate } from '../replication/replica/group-client.ts'
 export { keyOfEmail, keyOfSignUp } from './accounts/attempts.ts'
 export type { AuditedPurchase, AuditedRefund, CustomersRecords } from './audit.ts'
 export { cartVersion } from './carts/version.ts'

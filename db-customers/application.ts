@@ -4,6 +4,7 @@ import { assetPath } from '../platform/assets.ts'
 import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
 import { customersViews } from './audit.ts'
+import { progressCounters } from './binding.ts'
 import { customersCalls, type CustomersCommand } from './calls.ts'
 import { customersFeed } from './feed.ts'
 import { restored } from './restored.ts'
@@ -29,6 +30,7 @@ export function customersApplication(): Application<CustomersCommand> {
     groupTimeMoved: sweep,
     groupTimeCorrected: postpone,
     restored,
+    progressCounters,
     feed: customersFeed,
     audit: customersViews,
   }

@@ -5,6 +5,7 @@ import { hiddenQueries } from './accounts/hidden.ts'
 import { passwordCalls } from './accounts/passwords.ts'
 import { signUpCalls } from './accounts/sign-up.ts'
 import { addressCalls } from './addresses/calls.ts'
+import { bindingCalls } from './binding.ts'
 import { cartCalls } from './carts/calls.ts'
 import { savedCartQueries } from './carts/saved.ts'
 import { workClaimCalls } from './claims.ts'
@@ -72,6 +73,7 @@ export const customersCalls = {
   ...managedAccountQueries,
   ...standingCalls,
   ...actionCalls,
+  ...bindingCalls,
 
   // Second names, which only servers of 0.5.0 call. They go once 0.5.0 is no longer the latest
   // release. Add none: a new field belongs in `since` of api.ts.

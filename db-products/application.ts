@@ -1,10 +1,13 @@
 /** The products group as an Application: its schema, its commands, and what time does to it. */
 import { readFileSync } from 'node:fs'
 import { assetPath } from '../platform/assets.ts'
+import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import { restoreMails } from '../replication/mail/rows.ts'
+import { withoutProgress } from '../replication/parts/tables.ts'
 import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
 import { productsViews } from './audit/views.ts'
+import { progressCounters } from './binding.ts'
 import { type ProductsCommand, services } from './calls.ts'
 import { pausePartners } from './consortium/roster.ts'
 import { productsFeed } from './feed.ts'
@@ -33,7 +36,8 @@ const { apply } = commands
 export function applyInGroup(group: number): typeof apply {
   if (group === 1) return apply
   return async (command, tables, groupTimeMs) => {
-    await enterSlot(group, tables)
+    // A group that is only bound must still count as empty, so that a backup can fill it.
+    if (command.type !== 'bind') await enterSlot(group, tables)
     return await apply(command, tables, groupTimeMs)
   }
 }
@@ -50,22 +54,8 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     apply: applyInGroup(group),
     mayRefuse: commands.mayRefuse,
     refusableTypes: commands.refusableTypes,
-    // Offers to stores and holding times end. Reservations wait for a confirm or a release.
-    async groupTimeMoved(tables, groupTimeMs) {
-      await keepCounterInMemory(tables)
-      await notifyMoreTills(tables)
-      const left = [
-        await setTestOrdersAside(tables),
-        await routeDueOrders(tables, groupTimeMs),
-        await reviewMoreSellers(tables),
-        await markMoreItems(tables),
-        await remindSellers(tables, groupTimeMs),
-        await releaseDue(tables, groupTimeMs),
-        await deleteLeftovers(tables),
-      ]
-      // One order can weigh as much as all other steps together.
-      return left.includes('more') && !left.includes('heavy') ? 'more' : 'done'
-    },
+    groupTimeMoved: (tables, groupTimeMs) =>
+      withoutProgress(progressCounters, tables, () => sweep(tables, groupTimeMs)),
     async groupTimeCorrected(tables, byMs) {
       await postpone(tables, byMs)
       await postponeReleases(tables, byMs)
@@ -73,6 +63,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await postponePruning(tables, byMs)
       await remindAnew(tables)
     },
+    progressCounters,
     audit: productsViews,
     async restored(tables, { gap, atMs }) {
       await enterSlot(group, tables)
@@ -86,4 +77,21 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     },
     feed: productsFeed(currency),
   }
+}
+
+/** Offers to stores and holding times end. Reservations wait for a confirm or a release. */
+async function sweep(tables: TableSession, groupTimeMs: number): Promise<'more' | 'done'> {
+  await keepCounterInMemory(tables)
+  await notifyMoreTills(tables)
+  const left = [
+    await setTestOrdersAside(tables),
+    await routeDueOrders(tables, groupTimeMs),
+    await reviewMoreSellers(tables),
+    await markMoreItems(tables),
+    await remindSellers(tables, groupTimeMs),
+    await releaseDue(tables, groupTimeMs),
+    await deleteLeftovers(tables),
+  ]
+  // One order can weigh as much as all other steps together.
+  return left.includes('more') && !left.includes('heavy') ? 'more' : 'done'
 }

@@ -3,6 +3,7 @@
  * services, the dispatch of commands, the router and the upgrade gate follow from these tables.
  */
 import type { CommandOf } from '../replication/replica/declarations.ts'
+import { bindingCalls } from './binding.ts'
 import { findingQueries } from './browsing/finding/calls.ts'
 import { itemQueries } from './browsing/queries.ts'
 import { renewalQueries } from './browsing/renewal.ts'
@@ -112,6 +113,7 @@ export const productsCalls = {
   ...hidingCalls,
   ...managedItemQueries,
   ...managedOrderQueries,
+  ...bindingCalls,
 
   // Second names, which only servers of 0.5.0 call. They go once 0.5.0 is no longer the latest
   // release. Add none: a new field belongs in `since` of api.ts.

@@ -91,7 +91,7 @@ export class CallStream {
       const message = `The request of ${method.path} is too large: ${encoded.length} bytes`
       return { kind: 'failed', error: new AppError('BODY_TOO_LARGE', { message }) }
     }
-    const { requestId = '', traceparent = '', older } = deadline
+    const { requestId = '', traceparent = '', expects = '', older } = deadline
     this.#open ??= this.#openStream(requestId)
     const { packer, calls } = this.#open
     if (calls.size >= OPEN_CALLS_MAX) {
@@ -117,6 +117,7 @@ export class CallStream {
           requestId,
           traceparent,
           request: encoded,
+          expects,
           readsMore: true,
           maxAgeMs: older?.maxAgeMs ?? 0,
         },

@@ -174,7 +174,8 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
       case 'refused': {
         // A replica that is overloaded, or refuses this one call until an upgrade, is still healthy.
         const error = outcome.error.details.notServed ? awaitsUpgrade(outcome.error) : outcome.error
-        const isDown = error.code === 'UNAVAILABLE' && error.details.awaitsUpgrade !== true
+        const isOfCall = error.details.awaitsUpgrade === true || error.details.isOtherPart === true
+        const isDown = error.code === 'UNAVAILABLE' && !isOfCall
         if (isDown) failed(replica, error.message, requestId)
         else replicas.succeeded(replica, requestId)
         return { kind: 'failed', error, weight: weights.ownReason }
@@ -239,8 +240,8 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         waitsAt = error.details.waitsForTurn === true ? replica : undefined
         if (waitsAt) turns.set(name, { replica, untilMs: performance.now() + TURNS_STAY_MS })
         if (!idempotent && !error.definite) break
-        // All replicas have the same object store.
-        if (error.details.storeTimedOut === true) break
+        // All replicas have the same object store, and belong to the same marketplace.
+        if (error.details.storeTimedOut === true || error.details.isOtherPart === true) break
         const isBusy = error.code === 'OVERLOADED' && error.details.pictureStore !== true
         if (isBusy) await pause(random.integer(5, 2 * backoffMs), deadline)
       }
@@ -256,7 +257,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
 }
 
 /** `ReadContext` and the request for a status are in shared.proto. */
-function needsNoMajority(name: string, request: unknown, { older }: Deadline): boolean {
+export function needsNoMajority(name: string, request: unknown, { older }: Deadline): boolean {
   const { context } = request as { readonly context?: { readonly local?: boolean } | null }
   return older !== undefined || context?.local === true || name === 'GetStatus'
 }

@@ -173,7 +173,8 @@ class OpenStream {
       return { ok: false, error: new AppError('FORBIDDEN', { message }) }
     }
     const traceparent = call.traceparent || undefined
-    const deadline = { atUnixMs: Date.now() + call.timeoutMs, requestId, traceparent }
+    const expects = call.expects || undefined
+    const deadline = { atUnixMs: Date.now() + call.timeoutMs, requestId, traceparent, expects }
     const request: unknown = definition.requestDeserialize(call.request)
     const caller = () => this.#caller
     const answered = await method.answer(request, { deadline, caller, older }, definition.path)

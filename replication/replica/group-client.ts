@@ -2,10 +2,12 @@
 import type { ServiceDefinition } from '@grpc/grpc-js'
 import type { MethodDefinition } from '@grpc/proto-loader'
 import type { Deadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
 import { realClocks } from '../../platform/moment.ts'
 import type { MethodName } from '../../platform/rpc/proto.ts'
 import {
   createReplicaClient,
+  needsNoMajority,
   type ReplicaClientOptions,
 } from '../../platform/rpc/replica-client.ts'
 import { OlderReads } from './older-reads.ts'
@@ -32,7 +34,23 @@ export type GroupClient<Definition> = {
 export type GroupClientOptions = Pick<
   ReplicaClientOptions<ServiceDefinition>,
   'members' | 'secret' | 'logger' | 'dataDir' | 'groupName'
->
+> & {
+  /** Without it, the client calls the group whatever marketplace that belongs to. */
+  readonly gate?: PartsGate | undefined
+}
+
+/** Knows whether a group belongs to the other parts of its marketplace (roles/parts/watch.ts). */
+export type PartsGate = {
+  /**
+   * The value for `Deadline.expects`, or an empty one. It waits for it only if the call needs the
+   * group's majority anyway. Throws or rejects with UNAVAILABLE if the part must not be used.
+   */
+  expectationFor(call: GatedCall, deadline: Deadline): string | Promise<string>
+  /** A part has refused a call that expected something else of it. */
+  doubt(): void
+}
+
+export type GatedCall = { readonly part: string; readonly rpc: string; readonly isLocal: boolean }
 
 /** `getCart` for `GetCart`. */
 export const methodNameOf = (rpc: string): string => rpc.charAt(0).toLowerCase() + rpc.slice(1)
@@ -43,14 +61,28 @@ export function createGroupClient<Definition extends ServiceDefinition>(
 ): GroupClient<Definition> {
   const client = createReplicaClient<ServiceDefinition>({ ...options, serviceDefinition })
   const olderReads = new OlderReads(realClocks)
+  const { gate, groupName: part = options.group } = options
+  const send = (rpc: string, request: never, deadline: Deadline): Promise<unknown> => {
+    const call = (by: Deadline) =>
+      client.call(rpc as never, request, { deadline: by, idempotent: true })
+    return deadline.older ? olderReads.run(call, deadline, deadline.older) : call(deadline)
+  }
+  const sendGated = async (rpc: string, request: never, deadline: Deadline): Promise<unknown> => {
+    try {
+      const call = { part, rpc, isLocal: needsNoMajority(rpc, request, deadline) }
+      const expected = gate?.expectationFor(call, deadline)
+      const expects = expected instanceof Promise ? await expected : expected
+      return await send(rpc, request, { ...deadline, expects })
+    } catch (error) {
+      if (error instanceof AppError && error.details.isOtherPart) gate?.doubt()
+      throw error
+    }
+  }
   const rpcs = Object.keys(serviceDefinition).map((name) => [
     methodNameOf(name),
     // GroupClient gives each method its real type.
-    (request: never, { deadline }: CallOptions) => {
-      const call = (by: Deadline) =>
-        client.call(name as never, request, { deadline: by, idempotent: true })
-      return deadline.older ? olderReads.run(call, deadline, deadline.older) : call(deadline)
-    },
+    (request: never, { deadline }: CallOptions) =>
+      (gate ? sendGated : send)(name, request, deadline),
   ])
   return { ...Object.fromEntries(rpcs), close: () => client.close() }
 }

@@ -10,6 +10,7 @@ import { feedProto } from '../feed/client.ts'
 import { feedService } from '../feed/service.ts'
 import { openSharedDatabase } from '../shared-database/engine.ts'
 import { groupProto, groupService } from '../operator/service.ts'
+import { admitting } from '../parts/admit.ts'
 import type { GroupStatus } from '../replicated-log.ts'
 import { type GroupClock, startGroupClock } from '../state-machine/group-clock.ts'
 import { oldestRolling, submitInGroupVersion } from '../state-machine/versions.ts'
@@ -92,17 +93,24 @@ async function serve<Body extends { readonly type: string }, M>(
     const own = withDataSettings({ ...transitions.status(), ...engine.status() }, plan.madeWith)
     return configured === members ? own : withAdviceToForget(own, config.dataDir)
   }
+  const barrier = (deadline: Deadline): Promise<void> =>
+    onTime(deadline, () => barriers.run(() => ordered.barrier(deadline)))
+  const { progressCounters = [] } = plan.application
+  const admit = admitting({ progressCounters, reads: engine.reads, barrier })
   const context: ServiceContext<Body> = {
     self,
     members,
     config,
     requestLog: createRequestLog(logger),
     log: {
-      submit: (command, deadline) =>
-        onTime(deadline, () =>
-          writes.run(() => submitInGroupVersion(command, deadline, submitting)),
-        ),
-      barrier: (deadline) => onTime(deadline, () => barriers.run(() => ordered.barrier(deadline))),
+      submit(command, deadline) {
+        const submit = () =>
+          onTime(deadline, () =>
+            writes.run(() => submitInGroupVersion(command, deadline, submitting)),
+          )
+        return admit(deadline)?.then(submit) ?? submit()
+      },
+      barrier: (deadline) => barrier(deadline).then(() => admit(deadline)),
       administer: (action, deadline) => ordered.administer(action, deadline),
       status,
       close: () => ordered.close(),

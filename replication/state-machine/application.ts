@@ -120,6 +120,8 @@ export interface Application<Body extends { readonly type: string }> {
    * the backup is lost here, but not outside. Must be deterministic.
    */
   restored?(tables: TableSession, restored: Restored): Promise<void>
+  /** Tell an older copy of the group from the present one (parts/tables.ts). Default: none. */
+  readonly progressCounters?: readonly string[]
   /** Which rows readers hear of when they change. Default: there is no feed. */
   readonly feed?: Feed
   /** What `./agora audit` reads. */

@@ -9,6 +9,7 @@
 import type { Client } from 'pg'
 import { refuseNewer } from '../../common/newer-data.ts'
 import { feedSchemaSql } from '../feed/feed.ts'
+import { bindingSchemaSql } from '../parts/tables.ts'
 import type { Migration } from './application.ts'
 import { groupMigrations, stateSchemaSql } from './state-tables.ts'
 import { stateVersion } from './versions.ts'
@@ -25,7 +26,9 @@ export function migrationsAfter({ migrations }: Schema, version: number): Migrat
 /** Statements that migrate the tables of `version`, and create the missing ones. */
 export function upgradeSql(schema: Schema, version: number): string {
   const changes = migrationsAfter(schema, version).map(({ sql }) => `${sql};`)
-  return [...changes, stateSchemaSql, feedSchemaSql, `${schema.schemaSql};`].join('\n')
+  return [...changes, stateSchemaSql, feedSchemaSql, bindingSchemaSql, `${schema.schemaSql};`].join(
+    '\n',
+  )
 }
 
 /** Of this replica's own tables, so in the schema `replica`. */

@@ -14,9 +14,11 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { isBug } from '../../platform/postgres/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { restartFeed } from '../feed/record.ts'
+import { bindingSinceVersion, markRestored } from '../parts/tables.ts'
 import type { Application, Command, Restored } from './application.ts'
 import { gapSchema } from './gap.ts'
 import { migrationsAfter, upgradeSql } from './migrations.ts'
+import { isGroupAt } from './state-tables.ts'
 import { releasedVersions, stateVersion } from './versions.ts'
 
 /** Of the first release with backups. A `restore` in its log has no `version`, and means this. */
@@ -136,6 +138,7 @@ export async function applyRestore(
   if (body.type === 'storeRows') return succeed(body.rows)
   if (body.type === 'skipAhead') {
     await application.restored?.(session, body)
+    await markRestored(body, session)
     // The epoch is that of the copy, which may have been restored before.
     await restartFeed(session, body.gap)
     return succeed({})
@@ -143,6 +146,9 @@ export async function applyRestore(
   const outcome = await fillEmpty(body, session, application)
   if (!outcome.ok) return outcome
   if (body.gap) await application.restored?.(session, { gap: body.gap, atMs: groupTimeMs })
+  if (await isGroupAt(bindingSinceVersion, session)) {
+    await markRestored({ gap: body.gap ?? 0, atMs: groupTimeMs }, session)
+  }
   await restartFeed(session, 1)
   return outcome
 }

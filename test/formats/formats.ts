@@ -14,6 +14,7 @@ import { assetPath } from '../../platform/assets.ts'
 import { sessionFileVersion } from '../../platform/terminal/session-file.ts'
 import { feedSchemaSql } from '../../replication/feed/feed.ts'
 import { identityVersion, withIdentity } from '../../replication/identity/stamp.ts'
+import { bindingSchemaSql } from '../../replication/parts/tables.ts'
 import type { GroupIdentity } from '../../replication/protocol.ts'
 import * as raft from '../../replication/raft/hard-state.ts'
 import { asDisk, asTerm } from '../../replication/raft/types.ts'
@@ -121,7 +122,12 @@ function shapeOfDatabases(): string[] {
     )
     .sort()
   const named = (pattern: RegExp): string[] => files.filter((path) => pattern.test(path))
-  const sql = [stateSchemaSql, feedSchemaSql, ...named(/\/schema\.sql$/).map(read)]
+  const sql = [
+    stateSchemaSql,
+    feedSchemaSql,
+    bindingSchemaSql,
+    ...named(/\/schema\.sql$/).map(read),
+  ]
   return [
     ...sql.map((text) => text.replace(/--.*|\s/g, '')),
     // Sorted, so that a type may move to another capability.

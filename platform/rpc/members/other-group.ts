@@ -40,7 +40,7 @@ export function describeOtherGroup(
       `only another ${groupName} group answers: ${nameGroup(other)}. ` +
       `This machine calls only ${own}`,
     advice:
-      `start the members of ${own}. Only if that group is gone for good, as after a restore, ` +
+      `start the members of ${own}. If they have lost their data, restore a backup. After a restore, ` +
       `run this on each machine: ${command}`,
   }
 }

@@ -16,6 +16,11 @@ export async function checkSettleMails(group: Group<string>): Promise<void> {
   await group.alter(`DELETE FROM state.mails WHERE id > ${first}`)
 }
 
+export async function checkBind(group: Group<string>): Promise<void> {
+  const reached = times(9, (n) => ({ part: `products${n}`, progress: 2 ** 52 }))
+  await group.check('small', 'bind', { marketplace: '0123456789ab', reached, settles: false })
+}
+
 /** For a command that goes on from a cursor. */
 export function checkToTheEnd(group: Group<string>, type: string, request: object): Promise<void> {
   return group.checkSteps<{ nextCursor: string }>(

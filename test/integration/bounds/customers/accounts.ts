@@ -18,7 +18,7 @@ import { sessions } from '../../../../db-customers/sessions/tables.ts'
 import { mails } from '../../../../replication/mail/rows.ts'
 import { resultsTable } from '../../../../replication/state-machine/state-tables.ts'
 import { bounds } from '../bounds.ts'
-import { checkSettleMails, checkToTheEnd } from '../shared.ts'
+import { checkBind, checkSettleMails, checkToTheEnd } from '../shared.ts'
 import { letters, newId, text, times, usd } from '../values.ts'
 import { newAction } from './office.ts'
 import {
@@ -50,7 +50,7 @@ export const accountStory = story({
     ...['createAccount', 'setTier', 'recordFailedLogin', 'changePassword', 'createSession'],
     ...['touchSession', 'endSession', 'endSessionById', 'endOtherSessions', 'setEmail'],
     ...['confirmEmail', 'askForReset', 'resetPassword', 'settleMails', 'keepMail', 'claimWork'],
-    ...['resendMail', 'recoverAccount'],
+    ...['resendMail', 'recoverAccount', 'bind'],
   ] as const,
   async run(group) {
     const holder = newAccount()
@@ -85,6 +85,7 @@ export const accountStory = story({
     await group.check('medium', 'recoverAccount', { account, email })
     await group.prepare('resetPassword', { link: await linkFor('reset', group), passwordHash })
     await checkSettleMails(group)
+    await checkBind(group)
     const mail = { account, isGivenUp: true, sealed: letters(200_000) }
     await group.prepare('keepMail', { mail: { ...mail, messageId: letters(400) } })
     await group.copyRow(outbox, 199, { message_id: 'n::text', serial: 'serial + n', sealed: "''" })

@@ -11,7 +11,7 @@ import { reservations } from '../../../../db-products/reservations/tables.ts'
 import { mails } from '../../../../replication/mail/rows.ts'
 import { resultsTable } from '../../../../replication/state-machine/state-tables.ts'
 import { HOLD_MS } from '../group.ts'
-import { checkSettleMails, checkToTheEnd } from '../shared.ts'
+import { checkBind, checkSettleMails, checkToTheEnd } from '../shared.ts'
 import { newId, text, times } from '../values.ts'
 import {
   addDetails,
@@ -157,12 +157,13 @@ export const historyStory = story({
   name: 'a seller with a long history, which is suspended and deleted',
   commands: [
     ...['setHoliday', 'setSellerStanding', 'closeSeller', 'noteErasure'],
-    ...['eraseAccount', 'eraseTraces', 'settleMails'],
+    ...['eraseAccount', 'eraseTraces', 'settleMails', 'bind'],
   ] as const,
   async run(group) {
     await longestOrder(group)
     await group.prepare('shipOrder', { orderId, sellerId, lines: [], ...parcel() })
     await checkSettleMails(group)
+    await checkBind(group)
     const orders = 2
     await group.copyRow(sellerOrders, 5, { id: 'id + n' })
     await group.copyRow(orderBooks, 5, { order_id: 'order_id + n' })
