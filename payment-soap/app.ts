@@ -14,9 +14,11 @@ import { createHttpApp } from '../platform/http/app.ts'
 import { requestIdOf } from '../platform/http/request-id.ts'
 import type { Metrics } from '../platform/observability/metrics.ts'
 import { createRequestLog, type RequestLog } from '../platform/observability/request-log.ts'
+import { bindingRoutes, requireExpected } from './binding.ts'
 import { API_KEY_HEADER } from './client.ts'
 import { answerXml, escapeXml, faultOf, faultXml } from './envelope.ts'
-import { addToLedger, ledgerPath, serveLedger } from './ledger-copy.ts'
+import { ledgerPath } from './ledger-client.ts'
+import { addToLedger, serveLedger } from './ledger-copy.ts'
 import { ledgerPages } from './ledger-pages.ts'
 import { perform } from './operations.ts'
 import type { Payments } from './payments.ts'
@@ -54,10 +56,13 @@ export function createPaymentApp(options: PaymentAppOptions): Express {
     const { pathname } = new URL(url)
     const needsKey = requireKey(apiKey)
     // The WSDL is open: it contains no secret, and clients read it first.
-    app.route(pathname).get(serveWsdl(url)).post(needsKey, serveSoap(payments))
+    app
+      .route(pathname)
+      .get(serveWsdl(url))
+      .post(needsKey, requireExpected(payments), serveSoap(payments))
     app.use(pathname, answerFault(requestLog))
     app.route(ledgerPath).get(needsKey, serveLedger(payments)).post(needsKey, addToLedger(payments))
-    app.use(ledgerPath, needsKey, ledgerPages(payments))
+    app.use(ledgerPath, needsKey, ledgerPages(payments), bindingRoutes(payments))
   })
 }
 

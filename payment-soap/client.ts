@@ -5,7 +5,7 @@
 import type { Client, IOptions } from 'soap'
 import type { Card } from '../common/card.ts'
 import { type Deadline, remainingMs } from '../common/deadline.ts'
-import { AppError, type FieldProblem } from '../common/errors.ts'
+import { AppError, type FieldProblem, messageOf } from '../common/errors.ts'
 import type { Money } from '../common/money.ts'
 import { assetPath } from '../platform/assets.ts'
 import { createHttpClient } from '../platform/http/client.ts'
@@ -17,6 +17,9 @@ import { type OperationName, type RequestValues, requestXml } from './envelope.t
 
 /** The HTTP header with the API key. */
 export const API_KEY_HEADER = 'X-Api-Key'
+
+/** What a server expects of the ledger (common/binding.ts). Any other ledger refuses the call. */
+export const EXPECTS_HEADER = 'Agora-Expects'
 
 export type PaymentRequest = {
   /** The purchase's id. */
@@ -79,6 +82,8 @@ export type PaymentClientOptions = {
   readonly timeoutMs: number
   /** With https: the authority that signed the service's certificate. */
   readonly trusted?: Trusted | undefined
+  /** Gives the value for EXPECTS_HEADER, or rejects if the ledger must not be used. Empty: none. */
+  readonly expects?: ((deadline: Deadline) => Promise<string>) | undefined
 }
 
 /**
@@ -119,12 +124,18 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
   ): Promise<unknown> {
     connecting ??= connect()
     const client = await connecting
+    const expected = await options
+      .expects?.(deadline ?? { atUnixMs: Date.now() + timeoutMs })
+      .catch((error: unknown) => Promise.reject(unavailable(messageOf(error))))
     const leftMs = deadline === undefined ? timeoutMs : remainingMs(deadline, Date.now())
     const timeout = Math.floor(Math.min(timeoutMs, leftMs))
     // Zero would mean no limit.
     if (timeout < 1) throw unavailable('there was no time left for the call')
     const requestId = deadline?.requestId
-    const headers = requestId === undefined ? {} : { [REQUEST_ID_HEADER]: requestId }
+    const headers = {
+      ...(requestId && { [REQUEST_ID_HEADER]: requestId }),
+      ...(expected && { [EXPECTS_HEADER]: expected }),
+    }
     try {
       // The library would send text that looks like XML as it is.
       const message = { _xml: requestXml(operation, fields) }

@@ -12,8 +12,6 @@ import { paymentElement } from './operations.ts'
 import type { Payments } from './payments.ts'
 import type { LedgerRecord, Payment } from './records.ts'
 
-export const ledgerPath = '/ledger'
-
 /** Written at once. Other requests are answered in between. */
 const PAYMENTS_AT_ONCE = 500
 

@@ -42,7 +42,7 @@ export function ledgerPages(payments: Payments): Router {
   return Router().post('/references', references).post('/payments', found).post('/file', file)
 }
 
-function answering<Body>(
+export function answering<Body>(
   shape: z.ZodType<Body>,
   answer: (body: Body) => Promise<unknown>,
 ): RequestHandler {

@@ -14,10 +14,9 @@ import { makePrivateFolder } from '../platform/private-folder.ts'
 import { RefusedFile } from '../platform/text-file.ts'
 
 /** Of the file and of its records (records.ts). */
-export const ledgerVersion = 2
+export const ledgerVersion = 3
 
 type VersionLine = { readonly type: 'version'; readonly version: number }
-const versionLine: VersionLine = { type: 'version', version: ledgerVersion }
 
 /** Records that wait for the disk. Further ones are refused. */
 const PENDING_MAX = 10_000
@@ -33,8 +32,8 @@ type Waiting = {
 export class Ledger<LineRecord> {
   readonly #file: FileHandle
   readonly #failed: (error: Error) => void
-  /** What must come before the next record. */
-  #preface: string
+  /** Of the last line. */
+  #version: number
   #pending: Waiting[] = []
   #writing: Promise<void> | undefined
   #lastAppend: Promise<void> = Promise.resolve()
@@ -45,7 +44,7 @@ export class Ledger<LineRecord> {
 
   private constructor(file: FileHandle, version: number, failed: (error: Error) => void) {
     this.#file = file
-    this.#preface = version < ledgerVersion ? `${JSON.stringify(versionLine)}\n` : ''
+    this.#version = version
     this.#failed = failed
   }
 
@@ -78,11 +77,17 @@ export class Ledger<LineRecord> {
     }
   }
 
-  /** Resolves when the record is durable. Records are written in the order of the calls. */
-  append(record: LineRecord): Promise<void> {
+  /**
+   * Resolves when the record is durable. Records are written in the order of the calls. `version` is
+   * the first that has such records, so the release before can open the file for as long as possible.
+   */
+  append(record: LineRecord, version = 2): Promise<void> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure)
+    const raise: VersionLine[] = version > this.#version ? [{ type: 'version', version }] : []
+    this.#version = Math.max(version, this.#version)
+    const line = [...raise, record].map((one) => `${JSON.stringify(one)}\n`).join('')
     this.#lastAppend = new Promise((resolve, reject) => {
-      this.#pending.push({ line: `${JSON.stringify(record)}\n`, resolve, reject })
+      this.#pending.push({ line, resolve, reject })
       this.#writing ??= this.#writeAll()
     })
     return this.#lastAppend
@@ -135,10 +140,9 @@ export class Ledger<LineRecord> {
       while (this.#pending.length > 0) {
         batch = this.#pending
         this.#pending = []
-        const bytes = Buffer.from(this.#preface + batch.map(({ line }) => line).join(''))
+        const bytes = Buffer.from(batch.map(({ line }) => line).join(''))
         await this.#file.appendFile(bytes)
         this.#count(bytes)
-        this.#preface = ''
         await this.#file.datasync()
         for (const { resolve } of batch) resolve()
       }
@@ -165,24 +169,47 @@ type Parsing = {
   readonly accepts: (record: unknown) => boolean
 }
 
-function parseLines<LineRecord>({ fd }: FileHandle, { path, size, accepts }: Parsing) {
+function parseLines<LineRecord>({ fd }: FileHandle, parsing: Parsing) {
   const records: LineRecord[] = []
   let version = 1
   let soundBytes = 0
-  let lineNumber = 0
-  for (const { text, end, isEnded } of fileLines(fd, { path, lineMaxBytes: LINE_MAX_BYTES })) {
-    lineNumber += 1
-    const record = shallowJsonIn(text)
-    // The last write was incomplete. Its blocks can reach the disk in any order, so the line may
-    // also have its end only.
-    if (!isEnded || (record === undefined && end === size)) break
+  for (const { record, number, end, isSound } of readLines(fd, parsing)) {
+    if (!isSound) {
+      throw new RefusedFile(
+        `${parsing.path}, line ${number}: not a record. Put a whole copy of the file back, or go on ` +
+          'without that line: ./agora replace-ledger',
+      )
+    }
     if (isVersionLine(record)) version = record.version
-    else if (record !== undefined && accepts(record)) records.push(record as LineRecord)
-    else throw new RefusedFile(`${path}, line ${lineNumber}: not a record, so restore a backup.`)
-    refuseNewer(path, { found: version, known: ledgerVersion })
+    else records.push(record as LineRecord)
     soundBytes = end
   }
   return { records, version, soundBytes }
+}
+
+type ReadLine = {
+  readonly text: string
+  readonly record: unknown
+  /** From 1 on. */
+  readonly number: number
+  /** The place of the next line, in bytes. */
+  readonly end: number
+  readonly isSound: boolean
+}
+
+/** Leaves out an incomplete last line. Throws NewerData or RefusedFile. */
+export function* readLines(fd: number, { path, size, accepts }: Parsing): Generator<ReadLine> {
+  let number = 0
+  for (const { text, end, isEnded } of fileLines(fd, { path, lineMaxBytes: LINE_MAX_BYTES })) {
+    number += 1
+    const record = shallowJsonIn(text)
+    // The last write was incomplete. Its blocks can reach the disk in any order, so the line may
+    // also have its end only.
+    if (!isEnded || (record === undefined && end === size)) return
+    if (isVersionLine(record)) refuseNewer(path, { found: record.version, known: ledgerVersion })
+    const isSound = isVersionLine(record) || (record !== undefined && accepts(record))
+    yield { text, record, number, end, isSound }
+  }
 }
 
 function isVersionLine(line: unknown): line is VersionLine {

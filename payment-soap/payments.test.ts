@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
 import { folderForEach } from '../platform/testing/temporary-folder.ts'
 import type { ChargeRequest } from './card.ts'
-import { ledgerVersion } from './ledger.ts'
 import { Payments, type PaymentsOptions } from './payments.ts'
 import { statusOf } from './records.ts'
 
@@ -49,7 +48,7 @@ const charge = (reference: string, number = '4242424242424242'): ChargeRequest =
   currency: 'USD',
 })
 
-const versionLine = `{"type":"version","version":${ledgerVersion}}`
+const versionLine = '{"type":"version","version":2}'
 
 /** Those with records. */
 const lines = async (): Promise<string[]> =>

@@ -4,7 +4,9 @@
  */
 import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import { type Binding, unbound } from '../common/binding.ts'
 import { AppError } from '../common/errors.ts'
+import type { LedgerBind } from './binding.ts'
 import {
   type AmountRequest,
   amountProblems,
@@ -18,15 +20,15 @@ import {
 import { Ledger } from './ledger.ts'
 import {
   amountOf,
+  type BindingRecord,
   type ChargeRecord,
+  Contents,
   canFollow,
   findRefund,
-  isLedgerRecord,
   type LedgerRecord,
   type Payment,
   type RefundRecord,
   statusOf,
-  withRecord,
 } from './records.ts'
 
 /** `first` is false for a repeat, which gets the payment of the first request as it is now. */
@@ -46,35 +48,61 @@ export type PaymentsOptions = {
   readonly failed: (error: Error) => void
 }
 
+type Lines = Ledger<LedgerRecord | BindingRecord>
+
 export class Payments {
   readonly #options: PaymentsOptions
-  readonly #ledger: Ledger<LedgerRecord>
-  readonly #payments: Map<string, Payment>
+  readonly #ledger: Lines
+  readonly #contents: Contents
+  readonly #payments: ReadonlyMap<string, Payment>
   /** In the order of their first records. */
   readonly #references: string[]
 
-  private constructor(
-    options: PaymentsOptions,
-    ledger: Ledger<LedgerRecord>,
-    payments: Map<string, Payment>,
-  ) {
+  private constructor(options: PaymentsOptions, ledger: Lines, contents: Contents) {
     this.#options = options
     this.#ledger = ledger
-    this.#payments = payments
-    this.#references = [...payments.keys()]
+    this.#contents = contents
+    this.#payments = contents.payments
+    this.#references = [...contents.payments.keys()]
   }
 
   /** Throws NewerData or RefusedFile. */
   static async open(options: PaymentsOptions): Promise<Payments> {
-    const payments = new Map<string, Payment>()
-    const { ledger } = await Ledger.open<LedgerRecord>(options.path, options.failed, (record) => {
-      if (!isLedgerRecord(record)) return false
-      const before = payments.get(record.reference)
-      if (!canFollow(before, record)) return false
-      payments.set(record.reference, withRecord(before, record))
-      return true
-    })
-    return new Payments(options, ledger, payments)
+    const contents = new Contents()
+    const { path, failed } = options
+    const { ledger } = await Ledger.open<LedgerRecord | BindingRecord>(
+      path,
+      failed,
+      contents.accepts,
+    )
+    return new Payments(options, ledger, contents)
+  }
+
+  /** With the records that still wait for the disk. */
+  binding(): Binding {
+    const { binding, records } = this.#contents
+    if (binding === undefined) return { ...unbound, progress: records }
+    const { marketplace, customers, skipped } = binding
+    const reached = [{ part: 'customers', progress: customers }]
+    return { ...unbound, marketplace, progress: records + skipped, reached }
+  }
+
+  durableBinding(): Promise<Binding> {
+    return this.#durable(this.binding())
+  }
+
+  /** Without `settles`, the ledger of another marketplace stays as it is. */
+  async bind({ marketplace, reached, settles, skipTo }: LedgerBind): Promise<Binding> {
+    const { binding: before, records } = this.#contents
+    const customers = reached[0]?.progress ?? 0
+    const isNews = before?.marketplace === marketplace && customers > before.customers
+    if (before === undefined || settles || isNews) {
+      this.#ledger.assertRoom()
+      const skipped = Math.max(before?.skipped ?? 0, settles ? skipTo - records : 0)
+      this.#contents.binding = { type: 'binding', marketplace, customers, skipped }
+      await this.#ledger.append(this.#contents.binding, 3)
+    }
+    return await this.durableBinding()
   }
 
   /**
@@ -224,10 +252,8 @@ export class Payments {
   }
 
   #apply(record: LedgerRecord): Payment {
-    const payment = withRecord(this.#payments.get(record.reference), record)
     if (!this.#payments.has(record.reference)) this.#references.push(record.reference)
-    this.#payments.set(record.reference, payment)
-    return payment
+    return this.#contents.add(record)
   }
 }
 

@@ -9,6 +9,7 @@
  */
 import { z } from 'zod'
 import { assert } from '../common/assert.ts'
+import { marketplacePattern } from '../common/binding.ts'
 import type { DeclineReason } from './card.ts'
 
 /** `reference` is that of the payment. Amounts are in minor units. */
@@ -40,6 +41,23 @@ export type VoidRecord = Line<'void'>
 
 export type LedgerRecord = ChargeRecord | CaptureRecord | RefundRecord | VoidRecord
 
+/** Whose ledger this is (common/binding.ts). The last such line counts. */
+export type BindingRecord = {
+  readonly type: 'binding'
+  readonly marketplace: string
+  /** The progress of the customers group. */
+  readonly customers: number
+  /** The ledger's own progress is this much more than the number of its other records. */
+  readonly skipped: number
+}
+
+const bindingShape = z.object({
+  type: z.literal('binding'),
+  marketplace: z.string().regex(marketplacePattern),
+  customers: z.int(),
+  skipped: z.int(),
+})
+
 const line = z.object({ reference: z.string(), atMs: z.number() })
 const amount = z.int()
 const recordShape = z.discriminatedUnion('type', [
@@ -60,7 +78,7 @@ const recordShape = z.discriminatedUnion('type', [
   line.extend({ type: z.literal('void') }),
 ])
 
-export function isLedgerRecord(value: unknown): value is LedgerRecord {
+function isLedgerRecord(value: unknown): value is LedgerRecord {
   return recordShape.safeParse(value).success
 }
 
@@ -125,5 +143,32 @@ export function withRecord(before: Payment | undefined, record: LedgerRecord): P
       return { ...payment, refunds: [...(payment.refunds ?? []), record] }
     case 'void':
       return { ...payment, voidedAtMs: record.atMs }
+  }
+}
+
+/** What the lines of a ledger add up to. */
+export class Contents {
+  readonly payments: Map<string, Payment> = new Map()
+  /** Those of payments. */
+  records = 0
+  binding: BindingRecord | undefined
+
+  /** Adds the next line of a file, unless it cannot be that. */
+  readonly accepts = (record: unknown): boolean => {
+    if (isLedgerRecord(record)) {
+      const fits = canFollow(this.payments.get(record.reference), record)
+      if (fits) this.add(record)
+      return fits
+    }
+    const { data } = bindingShape.safeParse(record)
+    this.binding = data ?? this.binding
+    return data !== undefined
+  }
+
+  add(record: LedgerRecord): Payment {
+    const payment = withRecord(this.payments.get(record.reference), record)
+    this.payments.set(record.reference, payment)
+    this.records += 1
+    return payment
   }
 }

@@ -1,5 +1,4 @@
 /** The process of the payment service. */
-import { join } from 'node:path'
 import process from 'node:process'
 import { NewerData } from '../common/newer-data.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
@@ -14,6 +13,7 @@ import { RefusedFile } from '../platform/text-file.ts'
 import { createPaymentApp } from './app.ts'
 import { paymentAddress, paymentConfig, paymentTls } from './config.ts'
 import { Payments } from './payments.ts'
+import { ledgerFileIn } from './repair.ts'
 
 /** How long to wait for requests at the end. The slow test card takes 3 s. */
 const GRACE_MS = 4_000
@@ -31,7 +31,7 @@ onShutdown(async () => {
 }, logger)
 
 payments = await Payments.open({
-  path: join(config.dataDir, 'payment', 'ledger.jsonl'),
+  path: ledgerFileIn(config.dataDir),
   currency: config.currency,
   approvalRate: config.payment.approvalRate,
   seed: config.payment.seed,

@@ -1,0 +1,56 @@
+/** Asks the payment service about its ledger. */
+import { type Binding, unbound } from '../common/binding.ts'
+import { type Deadline, remainingMs } from '../common/deadline.ts'
+import { AppError, messageOf } from '../common/errors.ts'
+import type { ProcessConfig } from '../platform/config.ts'
+import { createHttpClient } from '../platform/http/client.ts'
+import type { LedgerBind } from './binding.ts'
+import { API_KEY_HEADER } from './client.ts'
+import { type paymentConfig, paymentTls } from './config.ts'
+
+export const ledgerPath = '/ledger'
+
+export type LedgerConfig = Pick<ProcessConfig, 'tls'> &
+  Pick<ReturnType<typeof paymentConfig>, 'paymentUrl' | 'payment'>
+
+type BindRequest = Pick<Binding, 'marketplace' | 'reached'> &
+  Partial<Pick<LedgerBind, 'settles' | 'skipTo'>>
+
+/** Each method rejects with PAYMENT_UNAVAILABLE. */
+export type LedgerClient = {
+  /** Posts to one of the paths below the ledger's. */
+  ask<Answer>(path: string, body: object, timeoutMs: number): Promise<Answer>
+  read(deadline: Deadline): Promise<Binding>
+  bind(request: BindRequest, deadline: Deadline): Promise<Binding>
+  close(): void
+}
+
+export function connectToLedger({ payment, paymentUrl, tls }: LedgerConfig): LedgerClient {
+  const client = createHttpClient(paymentTls(paymentUrl, tls, payment.clusterSecret)?.trusted)
+  async function ask<Answer>(path: string, body: object, timeout: number): Promise<Answer> {
+    const { href } = new URL(`${ledgerPath}/${path}`, paymentUrl)
+    try {
+      // On a machine whose part of the secret lacks the key, this throws.
+      const headers = { [API_KEY_HEADER]: payment.apiKey }
+      return (await client.http.post<Answer>(href, body, { headers, timeout })).data
+    } catch (error) {
+      // The request, with its key, must not get into a log.
+      const message = `The payment service at ${href} cannot be read: ${messageOf(error)}`
+      const details = { notServed: Object(error).response?.status === 404 }
+      throw new AppError('PAYMENT_UNAVAILABLE', { message, details })
+    }
+  }
+  // Zero would mean no limit.
+  const leftMs = (deadline: Deadline): number => Math.max(1, remainingMs(deadline, Date.now()))
+  return {
+    ask,
+    read: (deadline) =>
+      ask<Binding>('binding', {}, leftMs(deadline)).catch((error: AppError) => {
+        // The payment service of 0.5.0 has no such path.
+        if (error.details.notServed) return { ...unbound, awaitsUpgrade: true }
+        throw error
+      }),
+    bind: (request, deadline) => ask('bind', request, leftMs(deadline)),
+    close: () => client.close(),
+  }
+}
