@@ -5,6 +5,7 @@ import { seededRandom } from '../common/random.ts'
 import { openHome, routesForPartners } from '../integrations/consortium/http.ts'
 import { startMembership } from '../integrations/consortium/membership.ts'
 import { startMail } from '../integrations/mail/start.ts'
+import { connectToLedger } from '../payment-soap/ledger-client.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
 import { write } from '../platform/terminal/style.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
@@ -47,11 +48,13 @@ if (unheard !== undefined) {
   write('stderr', `${unheard}\n`)
   process.exit(2)
 }
-const shop = await openShopProcess('buyer', config.buyerServers, config)
-const { name, groups, logger } = shop
+const shop = await openShopProcess('buyer', config.buyerServers, config, connectToLedger(config))
+const { name, groups, gate, logger } = shop
 const requestLog = createRequestLog(logger)
 
-const providers = connectProviders(config, PAYMENT_TIMEOUT_MS)
+const providers = connectProviders(config, PAYMENT_TIMEOUT_MS, async (deadline) =>
+  gate.expectationFor({ part: 'ledger', rpc: '', isLocal: false }, deadline),
+)
 // Otherwise the first purchase would wait for this. After a failover, it is late already.
 await providers.prepare()
 const onTrouble = (trouble: string, error: unknown): void =>
@@ -66,7 +69,7 @@ const clock = {
 }
 const screening = rulesOrExit()
 const stopping = new AbortController()
-const home = openHome(config, logger)
+const home = openHome(config, logger, gate)
 const forPartners = { groups: shop.productGroups, customers: groups.customers }
 const consortium = startMembership(home, {
   server: name,

@@ -31,7 +31,7 @@ import { addModerationCommands } from '../operations/cli/moderation/command-line
 import { addMoneyCommands } from '../operations/cli/money/command-line.ts'
 import { addOfficeCommands, addRecordCommands } from '../operations/cli/command-line.ts'
 import { addSettingsCommands } from '../operations/cli/settings/command-line.ts'
-import { addSettleCommand } from '../operations/settle/command-line.ts'
+import { addReplaceLedgerCommand, addSettleCommand } from '../operations/settle/command-line.ts'
 import { addStripeCommands } from '../operations/cli/stripe/command-line.ts'
 import { addPurchaseCommands } from '../operations/cli/purchases/command-line.ts'
 import { isPackage, packageRoot } from '../platform/assets.ts'
@@ -69,6 +69,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addBackupKeyCommand,
     addAfterRestoreCommand,
     addSettleCommand,
+    addReplaceLedgerCommand,
   ],
   'Maintain the cluster:': [
     addRestartCommand,

@@ -11,6 +11,7 @@ import { formatHostPort } from '../common/host-port.ts'
 import { createCustomersClient, createCustomersFeed } from '../db-customers/api.ts'
 import {
   createPortalsGroupClient,
+  createProductsClient,
   createProductsFeed,
   eachGroup,
   PortalOrders,
@@ -27,6 +28,8 @@ import { addReflection } from '../platform/rpc/reflection.ts'
 import { reasonsKeyOf } from '../platform/secrets/cluster-secret.ts'
 import { collectGarbageWhenQuiet } from '../platform/idle-garbage.ts'
 import { onShutdown } from '../platform/shutdown.ts'
+import { type Parts, partsOf } from '../roles/parts/parts.ts'
+import { PartsWatch } from '../roles/parts/watch.ts'
 import { createSettings } from '../roles/server/settings.ts'
 import { requireStoredDecimals } from '../roles/server/stored-decimals.ts'
 import { admitting } from './access.ts'
@@ -55,8 +58,11 @@ const certificates = watchCertificates(metrics, { tls: config.tls })
 const stopping = new AbortController()
 setMaxListeners(0, stopping.signal)
 
-const shared = { secret: config.clusterSecret, dataDir: config.dataDir, logger }
-await requireStoredDecimals(config, { groups: config.productGroups, ...shared })
+const ungated = { secret: config.clusterSecret, dataDir: config.dataDir, logger }
+await requireStoredDecimals(config, { groups: config.productGroups, ...ungated })
+const gate = new PartsWatch({ parts: connectToParts, withProgress: false, logger })
+const shared = { ...ungated, gate }
+const customers = createCustomersClient({ members: config.customerDbs, ...shared })
 const group = createPortalsGroupClient({ members: config.productDbs, ...shared })
 const others = eachGroup({ groups: config.productGroups, ...shared })
   .slice(1)
@@ -95,6 +101,11 @@ try {
   process.exit(1)
 }
 
+function connectToParts(): Parts {
+  const products = eachGroup({ groups: config.productGroups, ...ungated })
+  return partsOf(customers, products.map(createProductsClient))
+}
+
 /** If the arguments name no portal of the configuration, exits with code 2. */
 function whichPortal() {
   const options = { kind: { type: 'string' }, index: { type: 'string' } } as const
@@ -119,7 +130,6 @@ async function serveCalls(): Promise<() => Promise<void>> {
   })
   const calls = new Calls(requestLog, metrics, stopping.signal, config.currencyDecimals)
   const { currency, currencyDecimals } = config
-  const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const settings = createSettings(customers, config)
   const portal = { group, groups, orders, calls, admit, currency, currencyDecimals, settings }
   for (const one of protos.underAllPaths(protos.adminPortal())) {

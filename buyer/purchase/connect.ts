@@ -1,5 +1,5 @@
 /** The clients of the payment providers, for buyer servers and for the operator's commands. */
-import { createPaymentClient } from '../../payment-soap/client.ts'
+import { createPaymentClient, type PaymentClientOptions } from '../../payment-soap/client.ts'
 import { type paymentConfig, paymentTls } from '../../payment-soap/config.ts'
 import { loadSdk, type StripeOptions } from '../../integrations/stripe/api.ts'
 import { createStripeClient } from '../../integrations/stripe/client.ts'
@@ -24,9 +24,10 @@ export type ConnectedProviders = Providers & {
 export function connectProviders(
   { paymentUrl: url, payment, tls, stripe }: ProvidersConfig,
   timeoutMs: number,
+  expects?: PaymentClientOptions['expects'],
 ): ConnectedProviders {
   const trusted = paymentTls(url, tls, payment.clusterSecret)?.trusted
-  const payments = createPaymentClient({ url, apiKey: payment.apiKey, timeoutMs, trusted })
+  const payments = createPaymentClient({ url, apiKey: payment.apiKey, timeoutMs, trusted, expects })
   const stripeFailures = new Failures()
   let capturedAtUnixMs = 0
   const onOutcome: StripeOptions['onOutcome'] = (request, error) => {

@@ -41,9 +41,13 @@ export type HomeConfig = ConsortiumConfig &
 const ANSWER_WITHIN_MS = 6_000
 
 /** With the partners of CONSORTIUM. roster.ts adds the others. */
-export function openHome(config: HomeConfig, logger: Logger): Home & { close(): void } {
+export function openHome(
+  config: HomeConfig,
+  logger: Logger,
+  gate?: GroupsOptions['gate'],
+): Home & { close(): void } {
   const { productGroups, clusterSecret: secret, dataDir } = config
-  const groups = { groups: productGroups, secret, dataDir, logger }
+  const groups = { groups: productGroups, secret, dataDir, logger, gate }
   const self = identityOf(config.marketplaceName, config.clusterSecret)
   const connected = connectToBooks(groups)
   const feed = createProductsFeed(groups)

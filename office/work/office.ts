@@ -14,6 +14,8 @@ import { invalid, parse } from '../../platform/http/route.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { pathWithQuery } from '../../roles/api/http-client.ts'
+import { type Parts as MarketplaceParts, partsOf } from '../../roles/parts/parts.ts'
+import { PartsWatch } from '../../roles/parts/watch.ts'
 import { createPasswords, type Passwords } from '../../roles/server/accounts/passwords.ts'
 import type { Customers, ProductGroup, Products } from '../../roles/server/groups.ts'
 import type { OfficeConfig } from '../config.ts'
@@ -59,10 +61,12 @@ export function openOffice(config: OfficeConfig, logger: Logger): Office {
       return part
     }
   }
-  const shared = { secret: config.clusterSecret, dataDir: config.dataDir, logger }
+  const parts = (): MarketplaceParts => partsOf(customers(), products().each)
+  const gate = new PartsWatch({ parts, withProgress: false, logger })
+  const shared = { secret: config.clusterSecret, dataDir: config.dataDir, logger, gate }
   const customers = lazy(() => createCustomersClient({ members: config.customerDbs, ...shared }))
   const products = lazy(() => connectToProductGroups({ groups: config.productGroups, ...shared }))
-  const configuredHome = lazy(() => openHome(config, logger))
+  const configuredHome = lazy(() => openHome(config, logger, gate))
   const { stripe: settings } = config
   const stripe =
     settings && lazy(() => openStripeRecords({ ...settings, timeoutMs: STRIPE_TIMEOUT_MS }))

@@ -8,6 +8,7 @@ import { isHalt } from '../../replication/halt/halt.ts'
 import { say } from '../../roles/cli/output.ts'
 import { isOnDataDisk } from './automatic/marketplace.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { refuseMisfits } from '../cluster/groups/parts.ts'
 import { reportedSettings } from '../cluster/preflight/currency.ts'
 import { groupsWithoutMajority, salvageAdvice } from '../cluster/status/lost-majority.ts'
 import { readStatus } from '../cluster/status/status.ts'
@@ -74,6 +75,8 @@ export async function copyAll(
   writer: BackupWriter,
   failures: Failures,
 ): Promise<number> {
+  // Copies of an empty or foreign part would push the good backups out of the store.
+  await refuseMisfits(cluster)
   const groups = callAllGroups(cluster)
   const ledger = new PaymentLedger(cluster)
   const opened: { close(): void }[] = [...groups, ledger]

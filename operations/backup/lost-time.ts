@@ -2,8 +2,6 @@
 import { createHash } from 'node:crypto'
 import type { Cluster } from '../cluster/cluster.ts'
 import { keepSecret } from '../cluster/secrets/keep.ts'
-import { readStatus } from '../cluster/status/status.ts'
-import type { PurchaseState } from '../../common/purchase-states.ts'
 import { secretDigest } from '../../replication/replica/data-settings.ts'
 import { gapAfter } from '../../replication/state-machine/gap.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -28,20 +26,11 @@ export function momentOf({ takenAt, salvaged = {} }: Header): number {
   )
 }
 
-/** A review is not among them, because a restore lets it wait. */
-const unpaidStates: readonly PurchaseState[] = [
-  'pending',
-  'queued',
-  'admitted',
-  'reserved',
-  'unpaid',
-  'approved',
-]
-
-/** Whether these rows have a purchase that may have been paid and delivered since. */
-export function hasUnpaid(header: Header, line: RowsLine): boolean {
-  if (line.group !== 'customers' || line.table !== 'purchases') return false
-  return valuesIn('state', header, line).some((found) => unpaidStates.some((one) => one === found))
+/** For the row of a group's binding: the ids that its marketplace has had. */
+export function marketplacesIn(header: Header, line: RowsLine): string[][] {
+  if (line.table !== 'binding') return []
+  const former = valuesIn('former', header, line).flatMap((list) => JSON.parse(String(list)))
+  return [[...former, ...valuesIn('marketplace', header, line)].map(String)]
 }
 
 /** Our sellers may have shipped these since. The copy of a partner's order has no seller. */
@@ -74,20 +63,6 @@ export const aboutVariables =
   'A backup has no variables. Check that COMMISSION_PERCENT and PAYOUT_HOLD_DAYS are as before: ' +
   'without them, new sales have no commission, and the default holding time. Unless this is a ' +
   'rehearsal, also check PAYMENT_PROVIDER and the STRIPE_ variables.'
-
-/** One may void the payment of such a purchase before it is settled. Throws UsageError. */
-export async function refuseBuyerServers(cluster: Cluster): Promise<void> {
-  // One that is busy, paused or starting does not answer, but will go on.
-  const running = (await readStatus(cluster, 'buyers')).filter(
-    ({ probe, pid, heldDownBy }) => probe.answered || (pid !== undefined && heldDownBy !== 'kill'),
-  )
-  if (running.length === 0) return
-  throw new UsageError(
-    'The backup has open purchases, and a buyer server may refund them even if they were ' +
-      'delivered since. Nothing was changed. Stop these servers until the restore has ended: ' +
-      running.map(({ name }) => `./agora kill ${name}`).join('; '),
-  )
-}
 
 /** Tells secrets apart. It is too short to confirm a guess. */
 export function secretMarkOf({ config }: Cluster): string {

@@ -6,12 +6,11 @@ import { AppError } from '../../common/errors.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
-import { printResult, say } from '../../roles/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import { type AuditReport, audit } from '../audit/audit.ts'
 import { nameMissingPictures } from './pictures.ts'
-import { fillAll, needsSettling, type RestoreOptions } from './restore.ts'
+import { endRestore, fillAll, needsSettling, type RestoreOptions } from './restore.ts'
 import { disputedIn } from '../settle/disputes.ts'
-import { nothingSettled } from '../settle/report.ts'
 import { settle } from '../settle/settle.ts'
 
 export type Outcome = {
@@ -26,13 +25,13 @@ export async function fillAndAudit(
   path: string,
   options: RestoreOptions,
 ): Promise<Outcome> {
-  const { contents } = await fillAll(cluster, path, options)
-  if (needsSettling(cluster, contents, options)) {
+  const { contents, wasInterrupted } = await fillAll(cluster, path, options)
+  if (wasInterrupted || needsSettling(cluster, contents, options)) {
     await settle(cluster, options).catch((error: unknown) => {
       // Its advice to run `./agora settle` does not hold here.
       throw error instanceof AppError ? error.cause : error
     })
-  } else if (options.json) printResult(options, nothingSettled, '')
+  } else await endRestore(cluster, options)
   if (!isRehearsal(cluster.directory)) await nameMissingPictures(cluster, contents.totals)
   const { paused = [] } = await withHome(cluster, async (home) => home)
   const done = progress.begin(() => 'Auditing the marketplace')

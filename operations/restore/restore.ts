@@ -1,9 +1,9 @@
 /**
  * `./agora restore FILE`: fills an empty marketplace, of whatever size, from a backup.
  *
- * First the payments, then products, then customers: nobody can log in before everything is there.
- * Each group gets all its rows at once. Parts that are of different moments are then settled. If it
- * is interrupted, the same command continues.
+ * First the payments, then products, then customers. Each group gets all its rows at once. Parts
+ * that are of different moments are then settled, and only then do servers use them. If it is
+ * interrupted, the same command continues.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { assert } from '../../common/assert.ts'
@@ -13,6 +13,7 @@ import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { areOfOneMarketplace, endWaiting, takeLedger } from '../settle/binding.ts'
 import { nothingSettled } from '../settle/report.ts'
 import { settle } from '../settle/settle.ts'
 import { summaryOf } from '../backup/backup.ts'
@@ -28,9 +29,8 @@ import {
   compareSecrets,
   countOpenOrders,
   gapSince,
-  hasUnpaid,
+  marketplacesIn,
   momentOf,
-  refuseBuyerServers,
 } from '../backup/lost-time.ts'
 import { inBatches, PaymentLedger } from '../backup/payments.ts'
 import { nameMissingPictures } from './pictures.ts'
@@ -40,8 +40,8 @@ export type Contents = {
   readonly header: Header
   readonly totals: Totals
   readonly payments: readonly ListedPayment[]
-  /** Whether a purchase was on its way to being paid. */
-  readonly isPaying: boolean
+  /** For each group, the ids that its marketplace has had. */
+  readonly marketplaces: readonly (readonly string[])[]
   readonly openOrders: number
 }
 
@@ -63,6 +63,8 @@ export type Filled = {
   readonly gap: number
   /** All groups had this backup already. */
   readonly wasRestored: boolean
+  /** That earlier restore has not ended, and it may have had other flags. */
+  readonly wasInterrupted: boolean
 }
 
 /** Throws UsageError if the backup does not fit this marketplace, or AppError. */
@@ -72,7 +74,7 @@ export async function restore(
   options: RestoreOptions,
 ): Promise<void> {
   const startedAtMs = performance.now()
-  const { contents, gap, wasRestored } = await fillAll(cluster, path, options)
+  const { contents, gap, wasRestored, wasInterrupted } = await fillAll(cluster, path, options)
   const { header } = contents
   if (!wasRestored) compareSecrets(cluster, header)
   // The report that follows would not say by itself that the restore has worked.
@@ -84,7 +86,7 @@ export async function restore(
     say(aboutPayouts)
     say(aboutVariables)
   }
-  const mustSettle = needsSettling(cluster, contents, options)
+  const mustSettle = wasInterrupted || needsSettling(cluster, contents, options)
   if (wasRestored && !mustSettle) {
     throw new UsageError(
       'This backup was restored here already, and nothing was changed. To undo what has happened ' +
@@ -93,8 +95,14 @@ export async function restore(
   }
   if (wasRestored) say('This backup was restored here already. Only the purchases are settled.')
   if (mustSettle) await settle(cluster, options)
-  else if (options.json) printResult(options, nothingSettled, '')
+  else await endRestore(cluster, options)
   await nameMissingPictures(cluster, contents.totals)
+}
+
+/** For parts that are all of one moment, and so need no settling. */
+export async function endRestore(cluster: Cluster, options: RestoreOptions): Promise<void> {
+  await endWaiting(cluster)
+  if (options.json) printResult(options, nothingSettled, '')
 }
 
 export function needsSettling(
@@ -135,14 +143,23 @@ export async function fillAll(
   const ledger = new PaymentLedger(cluster)
   try {
     const contents = await readContents(path)
+    if (!areOfOneMarketplace(contents.marketplaces)) {
+      throw new UsageError(
+        `${path} was salvaged from the parts of two marketplaces, and nothing was changed. Salvage ` +
+          'again without the foreign group or backup.',
+      )
+    }
     const header = await withDecimals(contents.header, path, cluster.config)
     const gap = options.gap ?? gapSince(momentOf(header))
     const empty = await groupsToFill(groups, header)
-    if (empty.length === 0) return { contents, gap, wasRestored: true }
-    if (contents.isPaying && mayDisagree(cluster, header, options))
-      await refuseBuyerServers(cluster)
+    const restorePayments = () =>
+      (options.keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
+    if (empty.length === 0) {
+      const isWaiting = await takeLedger(cluster, restorePayments)
+      return { contents, gap, wasRestored: true, wasInterrupted: isWaiting }
+    }
     doing = 'Restoring the payments'
-    await (options.keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
+    await restorePayments()
     await sendRows(path, header, empty, (rows) => {
       doing = `Sending the rows: ${rows} of ${rowsIn(contents.totals)}`
     })
@@ -150,7 +167,8 @@ export async function fillAll(
       doing = `Filling the ${group.group} group`
       await fill(group, contents, gap)
     }
-    return { contents, gap, wasRestored: false }
+    await takeLedger(cluster)
+    return { contents, gap, wasRestored: false, wasInterrupted: false }
   } finally {
     done()
     for (const one of [...groups, ledger]) one.close()
@@ -161,7 +179,7 @@ export async function fillAll(
 export async function readContents(path: string): Promise<Contents> {
   let header: Header | undefined
   let totals: Totals = {}
-  let isPaying = false
+  const marketplaces: string[][] = []
   let openOrders = 0
   const payments: ListedPayment[] = []
   for await (const line of readBackup(path)) {
@@ -169,12 +187,12 @@ export async function readContents(path: string): Promise<Contents> {
     else if ('payments' in line) for (const one of line.payments) payments.push(one)
     else if ('totals' in line) totals = line.totals
     else if (header !== undefined) {
-      isPaying ||= hasUnpaid(header, line)
+      marketplaces.push(...marketplacesIn(header, line))
       openOrders += countOpenOrders(header, line)
     }
   }
   assert(header !== undefined, 'a backup begins with its header')
-  return { header, totals, payments, isPaying, openOrders }
+  return { header, totals, payments, marketplaces, openOrders }
 }
 
 function rowsIn(totals: Totals): number {

@@ -1,4 +1,4 @@
-/** The command `./agora settle`. */
+/** The commands `./agora settle` and `./agora replace-ledger`. */
 import type { Command } from 'commander'
 import { operatorCluster } from '../cluster/cluster.ts'
 import { addClusterCommand } from '../cluster/flags.ts'
@@ -33,9 +33,30 @@ export function addSettleCommand(program: Command): void {
         const ofRest = skipped.length > 0 ? exitCodes.unavailable : exitCodes.ok
         process.exitCode = named.length > 0 ? exitCodes.conflict : ofRest
       } catch (error) {
-        if (!(error instanceof AppError)) throw error
-        say(error.message)
-        process.exitCode = isRetryable(error) ? exitCodes.unavailable : exitCodes.error
+        report(error)
       }
     })
+}
+
+const ledgerHelp = `
+For a ledger of the mock payment service that is damaged, empty, older or of another marketplace.
+Run it on the machine of that service. See docs/operating/members.md.
+Exit codes: 0 done, 2 refused, 7 a group or the payment service does not answer.`
+
+export function addReplaceLedgerCommand(program: Command): void {
+  addClusterCommand(program, 'replace-ledger', "go on after the loss of the mock's ledger")
+    .option('--yes', 'do not ask')
+    .addHelpText('after', ledgerHelp)
+    .action(async ({ dataDir, yes = false }) => {
+      const { replaceLedger } = await import('./replace-ledger.ts')
+      const { withPresentMembers } = await import('../cluster/groups/present.ts')
+      const cluster = await withPresentMembers(operatorCluster(dataDir))
+      await replaceLedger(cluster, { yes }).catch(report)
+    })
+}
+
+function report(error: unknown): void {
+  if (!(error instanceof AppError)) throw error
+  say(error.message)
+  process.exitCode = isRetryable(error) ? exitCodes.unavailable : exitCodes.error
 }

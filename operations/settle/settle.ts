@@ -3,6 +3,7 @@
  * purchases to settle, and a second one what is left. It can be repeated at any time.
  */
 import type { Cluster } from '../cluster/cluster.ts'
+import { refuseMisfits } from '../cluster/groups/parts.ts'
 import { withDeadline, withOffice } from '../cluster/office/calls.ts'
 import { AppError } from '../../common/errors.ts'
 import { commandLineCall } from '../../office/work/office.ts'
@@ -17,6 +18,7 @@ import { listAtStripe, purchases } from '../audit/purchases.ts'
 import { asNumbers, keysOf, type Sources } from '../audit/sources.ts'
 import { callAllGroups } from '../backup/group-calls.ts'
 import { adviceOn, adviceWithoutBooks, portalOrderAdvice } from './advice.ts'
+import { endWaiting, requireSettleable } from './binding.ts'
 import { voidOtherCheckouts } from './checkouts.ts'
 import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
 import { giveBack } from './give-back.ts'
@@ -44,8 +46,12 @@ export async function settle(cluster: Cluster, options: SettleOptions): Promise<
   const done = progress.begin(() => 'Settling the purchases')
   try {
     await requireCustomers(cluster)
+    const isRestored = await requireSettleable(cluster)
     const run = () => withParts(cluster, (parts) => settleAll(cluster, parts, options))
-    const report = await (options.isRecorded ? recordedIfChanging(cluster, run) : run())
+    const report = await (options.isRecorded && !isRestored
+      ? recordedIfChanging(cluster, run)
+      : run())
+    if (isRestored) await endWaiting(cluster)
     printResult(options, report, formatSettled(report, cluster.config.currencyDecimals))
     return report
   } catch (cause) {
@@ -73,11 +79,12 @@ function recordedIfChanging(
 }
 
 /** Resolves with what it has done: nothing, unless the purchase is lost or has failed. */
-export function refundLost(
+export async function refundLost(
   cluster: Cluster,
   { purchaseId, restock }: { readonly purchaseId: string; readonly restock: boolean },
 ): Promise<string[]> {
-  return withParts(cluster, async ({ sources, steps }) => {
+  await refuseMisfits(cluster)
+  return await withParts(cluster, async ({ sources, steps }) => {
     const books = await booksIfLost(purchaseId, sources)
     const done: string[] = []
     if (books && !isPortalOrder(purchaseId)) await note(giveBack(books, { restock }, steps), done)

@@ -24,6 +24,8 @@ import { reasonsKeyOf } from '../../platform/secrets/cluster-secret.ts'
 import { collectGarbageWhenQuiet } from '../../platform/idle-garbage.ts'
 import { onShutdown } from '../../platform/shutdown.ts'
 import { batchLimits } from '../api/batch-limits.ts'
+import { type Part, type Parts, partsOf } from '../parts/parts.ts'
+import { PartsWatch } from '../parts/watch.ts'
 import type { ShopConfig } from '../config.ts'
 import { createPasswords, type Passwords } from './accounts/passwords.ts'
 import type { Groups, ProductGroup } from './groups.ts'
@@ -91,6 +93,7 @@ export type ShopProcess = ShopAppOptions &
     readonly productGroups: readonly ProductGroup[]
     /** Of the products groups. It connects when it is first read. */
     readonly feed: FeedClient
+    readonly gate: PartsWatch
     closeGroups(): void
   }
 
@@ -121,14 +124,18 @@ export async function openShopProcess(
   role: 'seller' | 'buyer',
   servers: readonly HostPort[],
   config: ShopConfig & SiteConfig & { readonly paymentMode?: PaymentMode | undefined },
+  ledger?: Part,
 ): Promise<ShopProcess> {
   const index = serverIndex(role, servers.length)
   const name = `${role}-${index}`
   const logger = createLogger({ name, level: config.logLevel })
   for (const warning of config.warnings) logger.warn(warning)
   await startTraces({ name, logger })
-  const shared = { secret: config.clusterSecret, dataDir: config.dataDir, logger }
-  await requireStoredDecimals(config, { groups: config.productGroups, ...shared })
+  const ungated = { secret: config.clusterSecret, dataDir: config.dataDir, logger }
+  await requireStoredDecimals(config, { groups: config.productGroups, ...ungated })
+  const parts = (): Parts => partsOf(customers, productGroups, ledger)
+  const gate = new PartsWatch({ parts, withProgress: role === 'buyer', logger })
+  const shared = { ...ungated, gate }
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const connected = connectToProductGroups({ groups: config.productGroups, ...shared })
   const { all: products, each: productGroups, feed } = connected
@@ -150,6 +157,7 @@ export async function openShopProcess(
     settings,
     productGroups,
     feed,
+    gate,
     site: createSite(role, servers, { config, customers, products, settings }),
     ...groupsReadiness(customers, productGroups, config),
     groupReads: groupReads(customers, productGroups),
@@ -249,6 +257,7 @@ export async function serveShop(
       await nextProcess()
       await server.close(GRACE_MS)
       await stop()
+      await shop.gate.close()
       shop.closeGroups()
     }
     collectGarbageWhenQuiet()

@@ -8,7 +8,12 @@ const databases = [
   'db-products/api',
   'db-products/config',
 ]
-const payments = ['payment-soap/client', 'payment-soap/config', 'integrations/stripe']
+const payments = [
+  'payment-soap/client',
+  'payment-soap/config',
+  'payment-soap/ledger-client',
+  'integrations/stripe',
+]
 const clients = ['buyer/api', 'seller/api', 'roles/api']
 /** A protocol core sees neither the other core, nor the driver, the storage or the transport. */
 const pureCore = [
@@ -86,7 +91,13 @@ export const mayImport = {
   'operations/audit': [...cluster, ...paymentLedger],
   'operations/backup': [...cluster, ...paymentLedger],
   'operations/init': [...cluster, 'operations/backup'],
-  'operations/settle': [...cluster, ...paymentLedger, 'operations/audit', 'operations/backup'],
+  'operations/settle': [
+    ...cluster,
+    ...paymentLedger,
+    'payment-soap/repair',
+    'operations/audit',
+    'operations/backup',
+  ],
   'operations/restore': [
     ...cluster,
     ...paymentLedger,
@@ -140,7 +151,7 @@ export const floors = {
     // What spans these.
     ...['shops', 'consortium', 'portals', 'office', 'deletion', 'mail', 'audit'],
     // The group as a whole, its clients, and its process.
-    ...['feed', 'numbers', 'calls', 'upgrade', 'application'],
+    ...['feed', 'numbers', 'binding', 'calls', 'upgrade', 'application'],
     ...['groups', 'api', 'config', 'service', 'replica', 'main'],
   ],
   'operations/cluster': [

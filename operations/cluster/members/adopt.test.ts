@@ -26,7 +26,12 @@ async function twoGroups(context: TestContext) {
   const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   const adopt = async (wanted?: string) => {
     stderr.mockClear()
-    const code = await adoptGroup(machine, { kind: 'products', name: 'products' }, wanted)
+    const code = await adoptGroup(
+      machine,
+      { kind: 'products', name: 'products' },
+      wanted,
+      async () => undefined,
+    )
     const said = stderr.mock.calls.map(([text]) => text).join('')
     return { code, said, pinned: pinnedIdentity(machine) }
   }

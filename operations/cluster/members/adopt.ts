@@ -1,6 +1,6 @@
 /** `./agora members GROUP adopt`: moves this machine's servers and commands to another group. */
 import { messageOf } from '../../../common/errors.ts'
-import { formatHostPort } from '../../../common/host-port.ts'
+import { formatHostPort, type Member } from '../../../common/host-port.ts'
 import type { Told } from '../../../platform/rpc/members/ask.ts'
 import {
   type GroupOnMachine,
@@ -11,6 +11,7 @@ import { answeringGroups, nameGroup } from '../../../platform/rpc/members/other-
 import { movePin, pinPath } from '../../../platform/rpc/members/pin.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
+import type { Misfit } from '../../../roles/parts/judge.ts'
 import { membersVariable, type ReplicaGroup } from '../plan.ts'
 
 /** `wanted`: the identity that the operator has named. Without one, only one group may answer. */
@@ -18,6 +19,7 @@ export async function adoptGroup(
   machine: GroupOnMachine,
   { kind, name }: Pick<ReplicaGroup, 'kind' | 'name'>,
   wanted: string | undefined,
+  misfitOf: (members: readonly Member[]) => Promise<Misfit | undefined>,
 ): Promise<ExitCode> {
   const answering = await answeringGroups(machine, kind)
   const working = answering.filter(({ state }) => state !== 'DOUBTFUL')
@@ -49,7 +51,10 @@ export async function adoptGroup(
     )
     return exitCodes.conflict
   }
-  return moveTo(chosen, machine)
+  const misfit = await misfitOf(chosen.seats.length > 0 ? chosen.seats : machine.configured)
+  if (misfit === undefined) return moveTo(chosen, machine)
+  say(`Nothing was changed, because ${misfit.found}.\n  → ${misfit.advice}`)
+  return exitCodes.conflict
 }
 
 function moveTo(chosen: Told, machine: GroupOnMachine): ExitCode {

@@ -37,10 +37,10 @@ Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 4 no such member, 5 alre
 7 not reachable, or not finished in time.`
 
 const adoptHelp = `
-A machine calls only the group that it has pinned. If that group is gone for good, as after a
-restore, run this on each machine that has kept its data directory. Running servers follow.
+A machine calls only the group that it has pinned. After a restore, run this on each machine
+that has kept its data directory. Running servers follow.
 Exit codes: 0 done, 1 several groups answer or it failed, 2 wrong usage, 4 no such group,
-7 no group answers.`
+5 that group does not belong to the other parts, 7 no group answers.`
 
 type Commands = typeof import('./change-members.ts')
 
@@ -157,10 +157,16 @@ function addAdopt(parent: Command, groupName: ReplicaGroup['name']): void {
     .action(async (identity: string | undefined, { dataDir }: Pick<Flags, 'dataDir'>) => {
       const { adoptGroup } = await import('./adopt.ts')
       const { onMachine } = await import('../groups/present.ts')
+      const { misfitInPlace } = await import('../groups/parts.ts')
       // A machine of servers has only their part of the secret.
       const cluster = aboutProducts(existingCluster(dataDir), productGroupOf(groupName))
       const group = groupName === 'customers' ? customersOf(cluster) : productsOf(cluster)
-      process.exitCode = await adoptGroup(onMachine(cluster.config, group), group, identity)
+      process.exitCode = await adoptGroup(
+        onMachine(cluster.config, group),
+        group,
+        identity,
+        (members) => misfitInPlace(cluster, { name: groupName, members }),
+      )
     })
 }
 

@@ -14,8 +14,9 @@ import { formatList } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import { haltedGroups, haltNote } from '../status/halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from '../status/lost-majority.ts'
+import { misfitNotes } from '../status/misfits.ts'
 import { otherGroupNotes } from '../status/other-group.ts'
-import { readStatus } from '../status/status.ts'
+import { type ProcessStatus, readStatus } from '../status/status.ts'
 
 /** Most starts are over by then, and looking slows them down. */
 const firstLookMs = 6_000
@@ -62,7 +63,7 @@ export function watchGroups(
   let halts = new Map<string, string>()
   const told = new Set<string>()
   const tellOfOtherGroups = async (): Promise<void> => {
-    for (const [name, note] of await otherGroupNotes([], cluster)) {
+    for (const [name, note] of await groupNotes([], cluster)) {
       if (!isStopped && !told.has(name)) say(note)
       told.add(name)
     }
@@ -119,7 +120,7 @@ function loneHalts(group: {
 }
 
 /**
- * Only running replicas can be salvaged after a lost majority, refuse an entry, or be adopted. So a
+ * Only running replicas can be salvaged, settled or adopted, or refuse an entry. So a
  * start must not give up on them. Resolves when their groups work again, and with false if there
  * are none.
  */
@@ -141,7 +142,8 @@ export async function outwaitStuckGroups(
     const status = await readStatus(cluster)
     const takesWrites = (group: string): boolean =>
       status.some((one) => serviceOf(one) === group && one.replication?.writable)
-    if ([...stuck.keys()].every(takesWrites) && haltedGroups(status).length === 0) break
+    const isWorking = [...stuck.keys()].every(takesWrites) && haltedGroups(status).length === 0
+    if (isWorking && (await misfitNotes(cluster)).size === 0) break
   }
   return true
 }
@@ -152,8 +154,17 @@ async function stuckGroups(cluster: Cluster): Promise<Map<string, string>> {
   return new Map([
     ...groupsWithoutMajority(status).map((group) => [group, tooFewMembers(group)] as const),
     ...haltedGroups(status).map((halted) => [halted.group, haltNote(halted)] as const),
-    ...(await otherGroupNotes(status, cluster)),
+    ...(await groupNotes(status, cluster)),
   ])
+}
+
+/** About the groups that work, but are not those that the servers may use. */
+async function groupNotes(
+  status: readonly ProcessStatus[],
+  cluster: Cluster,
+): Promise<Map<string, string>> {
+  const notes = await Promise.all([misfitNotes(cluster), otherGroupNotes(status, cluster)])
+  return new Map(notes.flatMap((some) => [...some]))
 }
 
 type GroupState = {

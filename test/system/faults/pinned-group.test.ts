@@ -88,7 +88,7 @@ it('a reinstalled first machine gets no call while the moved group stalls', asyn
   expect(await namesOnSale()).toEqual(['before', 'during'])
 })
 
-it('servers move to a group that has begun anew only when the operator says so', async () => {
+it('servers do not move to a group that has begun anew, even if the operator says so', async () => {
   const { pid = 0 } = cluster.process('products-1')
   await agora('kill', 'products-1')
   await until(() => !isAlive(pid))
@@ -108,21 +108,17 @@ it('servers move to a group that has begun anew only when the operator says so',
   const backup = await cluster.agoraMeanwhile(['backup', join(temporaryFolder(), 'backup.gz')])
   expect(backup.status).not.toBe(0)
 
-  const server = cluster.process('seller-0').pid
-  await agora(...advised.split(' '))
-  await sell('anew')
-  expect(await namesOnSale()).toEqual(['anew'])
-  expect(cluster.process('seller-0').pid).toBe(server)
+  const adopted = await cluster.agoraMeanwhile(advised.split(' '))
+  expect(adopted.stderr).toContain('the products group is empty')
+  expect(adopted.status).toBe(5)
 })
 
 it('a start that finds another group says so, and waits for the operator', async () => {
   await cluster.stop()
-  await loseDisk('customers-0')
-  const started = cluster.start()
-  await eventually(() => expect(cluster.said()).toContain('./agora members customers adopt'))
-  await agora('members', 'customers', 'adopt')
+  const started = cluster.start().catch(() => undefined)
+  await eventually(() => expect(cluster.said()).toContain('./agora members products adopt'))
+  await cluster.stop()
   await started
-  await newSeller(cluster.report)
 })
 
 it('a purge forgets the groups', async () => {
