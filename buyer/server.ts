@@ -24,6 +24,7 @@ import { createPaymentWatch } from './purchase/hosted/watch.ts'
 import { createOutcomes } from './purchase/outcomes.ts'
 import { reservations } from './purchase/owners.ts'
 import type { AddressOf } from './purchase/postcodes.ts'
+import { lineageIn } from './purchase/lineage.ts'
 import { showStripeFailures, watchHosted, watchPayments } from './purchase/payment-trouble.ts'
 import type { Ports, ReportProblem } from './purchase/ports.ts'
 import { startRecovery } from './purchase/recovery.ts'
@@ -52,9 +53,13 @@ const shop = await openShopProcess('buyer', config.buyerServers, config, connect
 const { name, groups, gate, logger } = shop
 const requestLog = createRequestLog(logger)
 
-const providers = connectProviders(config, PAYMENT_TIMEOUT_MS, async (deadline) =>
-  gate.expectationFor({ part: 'ledger', rpc: '', isLocal: false }, deadline),
-)
+const readLineage = lineageIn(groups.customers)
+const providers = connectProviders(config, {
+  timeoutMs: PAYMENT_TIMEOUT_MS,
+  readLineage,
+  expects: async (deadline) =>
+    gate.expectationFor({ part: 'ledger', rpc: '', isLocal: false }, deadline),
+})
 // Otherwise the first purchase would wait for this. After a failover, it is late already.
 await providers.prepare()
 const onTrouble = (trouble: string, error: unknown): void =>
@@ -141,7 +146,8 @@ const readiness: typeof shop.readiness = async () => {
 }
 const ofPartners = routesForPartners(consortium.watch, forPartners, config)
 const { stripe } = config
-const others = stripe && watch ? withPaymentHints(ofPartners, stripe, watch) : ofPartners
+const others =
+  stripe && watch ? withPaymentHints(ofPartners, { ...stripe, readLineage }, watch) : ofPartners
 const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
 const cache = catalogueCache(shop)
 const site = withPublicPages(shop.site, { ...shop, cache })

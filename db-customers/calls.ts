@@ -22,6 +22,7 @@ import { standingCalls } from './office/standing.ts'
 import { totpCalls } from './office/totp.ts'
 import { advanceCalls } from './purchases/advance.ts'
 import { claimCalls } from './purchases/claims.ts'
+import { lineageQueries } from './purchases/lineage.ts'
 import { openCalls } from './purchases/open.ts'
 import { purchaseQueries } from './purchases/queries.ts'
 import { unpaidCalls } from './purchases/unpaid.ts'
@@ -52,6 +53,7 @@ export const customersCalls = {
   ...claimCalls,
   ...unpaidCalls,
   ...purchaseQueries,
+  ...lineageQueries,
   ...screeningCalls,
   ...queueCalls,
   ...refundCalls,

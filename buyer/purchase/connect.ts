@@ -1,7 +1,7 @@
 /** The clients of the payment providers, for buyer servers and for the operator's commands. */
 import { createPaymentClient, type PaymentClientOptions } from '../../payment-soap/client.ts'
 import { type paymentConfig, paymentTls } from '../../payment-soap/config.ts'
-import { loadSdk, type StripeOptions } from '../../integrations/stripe/api.ts'
+import { loadSdk, type ReadLineage, type StripeOptions } from '../../integrations/stripe/api.ts'
 import { createStripeClient } from '../../integrations/stripe/client.ts'
 import type { StripeConfig } from '../../integrations/stripe/config.ts'
 import { Failures } from '../../integrations/stripe/failures.ts'
@@ -20,11 +20,17 @@ export type ConnectedProviders = Providers & {
   close(): void
 }
 
-/** Neither connects before its first call. `timeoutMs`: for one request. */
+type ProvidersOptions = {
+  /** For one request. */
+  readonly timeoutMs: number
+  readonly readLineage: ReadLineage
+  readonly expects?: PaymentClientOptions['expects']
+}
+
+/** Neither connects before its first call. */
 export function connectProviders(
   { paymentUrl: url, payment, tls, stripe }: ProvidersConfig,
-  timeoutMs: number,
-  expects?: PaymentClientOptions['expects'],
+  { timeoutMs, readLineage, expects }: ProvidersOptions,
 ): ConnectedProviders {
   const trusted = paymentTls(url, tls, payment.clusterSecret)?.trusted
   const payments = createPaymentClient({ url, apiKey: payment.apiKey, timeoutMs, trusted, expects })
@@ -34,7 +40,7 @@ export function connectProviders(
     stripeFailures.note(request, error)
     if (request === 'paymentIntents.capture' && !error) capturedAtUnixMs = Date.now()
   }
-  const hosted = stripe && createStripeClient({ ...stripe, timeoutMs, onOutcome })
+  const hosted = stripe && createStripeClient({ ...stripe, timeoutMs, readLineage, onOutcome })
   return {
     payments,
     hosted,

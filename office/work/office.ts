@@ -1,6 +1,7 @@
 /** What the office's views and actions work with: the groups, and who is asking. */
 import { randomUUID } from 'node:crypto'
 import type { ZodType } from 'zod'
+import { lineageIn } from '../../buyer/purchase/lineage.ts'
 import { type Deadline, remainingMs, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError, errorTable, type FieldProblem } from '../../common/errors.ts'
 import { openHome } from '../../integrations/consortium/http.ts'
@@ -8,6 +9,7 @@ import type { Home } from '../../integrations/consortium/link.ts'
 import { currentHome } from '../../integrations/consortium/roster.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
 import { connectToProductGroups } from '../../db-products/api.ts'
+import type { ReadLineage } from '../../integrations/stripe/api.ts'
 import { openStripeRecords, type StripeRecords } from '../../integrations/stripe/records.ts'
 import type { Idempotency } from '../../platform/http/idempotency.ts'
 import { invalid, parse } from '../../platform/http/route.ts'
@@ -68,8 +70,10 @@ export function openOffice(config: OfficeConfig, logger: Logger): Office {
   const products = lazy(() => connectToProductGroups({ groups: config.productGroups, ...shared }))
   const configuredHome = lazy(() => openHome(config, logger, gate))
   const { stripe: settings } = config
+  const readLineage: ReadLineage = (deadline) => lineageIn(customers())(deadline)
   const stripe =
-    settings && lazy(() => openStripeRecords({ ...settings, timeoutMs: STRIPE_TIMEOUT_MS }))
+    settings &&
+    lazy(() => openStripeRecords({ ...settings, timeoutMs: STRIPE_TIMEOUT_MS, readLineage }))
   let passwords: Promise<Passwords> | undefined
   return {
     config,

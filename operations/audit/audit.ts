@@ -5,7 +5,6 @@
 import type { Cluster } from '../cluster/cluster.ts'
 import { replicaGroups } from '../cluster/plan.ts'
 import { modeOfKey } from '../../buyer/purchase/other-mode.ts'
-import { openStripeRecords } from '../../integrations/stripe/records.ts'
 import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
 import type { Difference } from './difference.ts'
 import { ownShareIn, type Terms, unexplainedIn } from './equation.ts'
@@ -13,6 +12,7 @@ import { type AuditOptions, Findings } from './findings.ts'
 import { AuditedGroup } from './group.ts'
 import { type AuditedLedger, openLedger } from './ledger.ts'
 import { statements } from './partners.ts'
+import { openOwnRecords } from './own-records.ts'
 import { AuditedStripe } from './stripe.ts'
 import { subjectsOf } from './subjects.ts'
 
@@ -41,8 +41,6 @@ type Options = AuditOptions & {
   /** From whoever settles the differences. That caller has no use for disputes and the like. */
   readonly stripe?: AuditedStripe | undefined
 }
-
-const stripeTimeoutMs = 30_000
 
 /** Rejects with an AppError if a whole group or the payment service cannot be read. */
 export async function audit(
@@ -95,7 +93,7 @@ export function openSources(cluster: Pick<Cluster, 'config'>) {
   const [customers, ...products] = groups as [AuditedGroup, ...AuditedGroup[]]
   const ledger = openLedger(cluster)
   const { currency, currencyDecimals: decimals, stripe: settings } = cluster.config
-  const records = settings && openStripeRecords({ ...settings, timeoutMs: stripeTimeoutMs })
+  const records = openOwnRecords(cluster)
   const stripe = records && new AuditedStripe(records)
   const close = (): void => {
     for (const one of [...groups, ledger, records]) one?.close()

@@ -14,6 +14,7 @@ import { printResult } from '../../roles/cli/output.ts'
 import { type AuditReport, audit, openSources } from '../audit/audit.ts'
 import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
 import type { GroupViews } from '../audit/group.ts'
+import { openOwnRecords } from '../audit/own-records.ts'
 import { listAtStripe, purchases } from '../audit/purchases.ts'
 import { asNumbers, keysOf, type Sources } from '../audit/sources.ts'
 import { callAllGroups } from '../backup/group-calls.ts'
@@ -149,6 +150,7 @@ async function settleAll(
     requireStripe(sources)
     return report
   }
+  await takeOverPayments(cluster)
   const before = await look()
   requireDifferences(unwanted, before)
   const done = new Map<string, string[]>()
@@ -183,6 +185,12 @@ async function settleAll(
     lostSellers,
     skipped: after.skipped,
   }
+}
+
+/** It changes nothing without a restore, and rejects in an original that one has replaced. */
+async function takeOverPayments(cluster: Cluster): Promise<void> {
+  const records = openOwnRecords(cluster)
+  await records?.takeOver().finally(records.close)
 }
 
 function requireDifferences(checkoutIds: readonly string[], { differences }: AuditReport): void {

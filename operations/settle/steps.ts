@@ -1,5 +1,6 @@
 /** The calls with which purchases are settled. They are those of the servers, and can be repeated. */
 import { connectProviders } from '../../buyer/purchase/connect.ts'
+import { lineageIn } from '../../buyer/purchase/lineage.ts'
 import type { Providers, PurchasePayments } from '../../buyer/purchase/ports.ts'
 import { paymentsOf } from '../../buyer/purchase/providers.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -51,7 +52,10 @@ export function connectSteps({ config }: Cluster): AllSteps & { close(): void } 
   const forPortals = eachGroup({ groups: config.productGroups, ...shared }).map(
     createPortalsGroupClient,
   )
-  const providers = connectProviders(config, paymentTimeoutMs)
+  const providers = connectProviders(config, {
+    timeoutMs: paymentTimeoutMs,
+    readLineage: lineageIn(customers),
+  })
   return {
     ...providers,
     customers,

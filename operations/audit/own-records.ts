@@ -1,0 +1,24 @@
+/** Opens what Stripe has on record about this marketplace, without others that have its name. */
+import { lineageIn } from '../../buyer/purchase/lineage.ts'
+import { createCustomersClient } from '../../db-customers/api.ts'
+import { openStripeRecords, type StripeRecords } from '../../integrations/stripe/records.ts'
+import { createLogger } from '../../platform/observability/log.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+
+const timeoutMs = 30_000
+
+/** Undefined without a key. */
+export function openOwnRecords({ config }: Pick<Cluster, 'config'>): StripeRecords | undefined {
+  const { stripe, customerDbs: members, clusterSecret: secret, dataDir } = config
+  if (stripe === undefined) return undefined
+  const logger = createLogger({ name: 'operator', level: 'silent' })
+  const customers = createCustomersClient({ members, secret, dataDir, logger })
+  const records = openStripeRecords({ ...stripe, timeoutMs, readLineage: lineageIn(customers) })
+  return {
+    ...records,
+    close() {
+      records.close()
+      customers.close()
+    },
+  }
+}
