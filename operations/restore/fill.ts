@@ -59,5 +59,7 @@ export function reportAudit(report: AuditReport): ExitCode {
     say('See docs/operating/audit.md for what to do.')
     return exitCodes.conflict
   }
-  return report.isComplete ? exitCodes.ok : exitCodes.unavailable
+  if (report.isComplete) return exitCodes.ok
+  say('The restore itself is done, so do not repeat it. To check the rest later: ./agora audit')
+  return exitCodes.unavailable
 }
