@@ -73,7 +73,8 @@ export const balanceQueries = {
     async answer({ sellerId: seller_id }, source, context) {
       const rows = rowsIn(source)
       const { totals = {} } = (await rows.get(balances, { seller_id })) ?? {}
-      return await balanceMessage({ seller_id, totals }, context, rows)
+      const balance = await balanceMessage({ seller_id, totals }, context, rows)
+      return { ...balance, ...(await testMoneyOf(seller_id, source)) }
     },
   }),
 
@@ -81,13 +82,14 @@ export const balanceQueries = {
     callers: ['sellers'],
     route: 'seller',
     shape: z.object({ sellerId: field.sellerId, beforeMs: z.array(time).max(400) }),
-    async answer({ sellerId, beforeMs }, { pool }) {
+    async answer({ sellerId, beforeMs }, source) {
       type Found = { readonly totals: SomeAmounts | null }
-      const found = await selectRows<Found>(pool, 'past totals', pastTotalsSql, [
+      const found = await selectRows<Found>(source.pool, 'past totals', pastTotalsSql, [
         sellerId,
         beforeMs,
       ])
-      return { totals: found.map(({ totals }) => allOf(totals ?? {})) }
+      const totals = found.map((one) => allOf(one.totals ?? {}))
+      return { totals, ...(await testMoneyOf(sellerId, source)) }
     },
   }),
 
@@ -152,6 +154,17 @@ export const balanceQueries = {
       }
     },
   }),
+}
+
+const testOrderSql =
+  "SELECT id FROM state.seller_orders WHERE mode = 'test' AND seller_id = $1 LIMIT 1"
+
+async function testMoneyOf(
+  sellerId: number,
+  { pool }: ReadSource,
+): Promise<{ hasTestMoney?: true }> {
+  const found = await selectRows(pool, 'a test order', testOrderSql, [sellerId])
+  return found.length > 0 ? { hasTestMoney: true } : {}
 }
 
 async function unclearSellers(source: ReadSource): Promise<number[]> {

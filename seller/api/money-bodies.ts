@@ -50,6 +50,9 @@ export const balance = z
     payoutsWaitUntil: orNull(time).meta({
       description: 'After a change of the bank account. The obstacle is `bank_changed` until then.',
     }),
+    hasTestMoney: z.literal(true).optional().meta({
+      description: 'These amounts include test orders, whose money is never paid out.',
+    }),
   })
   .meta({ id: 'Balance' })
 

@@ -35,3 +35,5 @@ export const obstacleWords: Readonly<Record<PayoutObstacle, string>> = {
   suspended: 'You get no payout while your account is suspended.',
   bank_changed: `Your bank account has changed. For your safety, payouts wait for ${BANK_CHANGE_WAIT_DAYS} days after that.`,
 }
+
+export const testMoneyWords = 'This balance includes test orders. Their money is never paid out.'

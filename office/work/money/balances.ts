@@ -101,8 +101,9 @@ export async function* sellerStatement(
   await getBalance(call, sellerId)
   const { products, config } = call.office
   const withDeadline = () => nextRead(call.withDeadline().deadline)
-  const { currency, currencyDecimals } = config
-  yield* statementOf({ sellerId, month }, { products, withDeadline, currency, currencyDecimals })
+  const { currency, currencyDecimals, isPublic } = config
+  const source = { products, withDeadline, currency, currencyDecimals, isPublic }
+  yield* statementOf({ sellerId, month }, source)
 }
 
 type Change = {

@@ -6,7 +6,7 @@ import { terminalWidth } from '../../../platform/terminal/style.ts'
 import { asTyped, type CliContext } from '../../../roles/cli/context.ts'
 import { describeFields, printResult, say } from '../../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../../roles/cli/program.ts'
-import { obstacleWords } from '../../api/money-words.ts'
+import { obstacleWords, testMoneyWords } from '../../api/money-words.ts'
 import type { BalanceBody, BalanceDayBody, SellerClient } from '../../api.ts'
 import { drawChart } from './chart.ts'
 
@@ -27,6 +27,7 @@ async function showBalance(count: number, context: Context): Promise<void> {
   const decimals = context.currencyDecimals
   const paragraphs = [figuresOf(balance, decimals), termsOf(balance), ...chartOf(days, decimals)]
   printResult(context, { ...balance, days }, paragraphs.join('\n\n'))
+  if (balance.hasTestMoney && !context.json) say(`\n${testMoneyWords}`)
   const obstacle = balance.payoutObstacle
   if (context.json || obstacle === null) return
   say(`\n${obstacleWords[obstacle]}`)

@@ -22,7 +22,9 @@ function addBalance(api: Api, { groups: { products }, sessions, config }: Seller
     const balance = await sessions.checkAndRead(request, deadline, (sellerId) =>
       products.getBalance({ context: {}, sellerId }, { deadline }),
     )
-    return { body: balanceBody(balance, config.currency) }
+    // A demo pays its test money out.
+    const test = config.isPublic && balance.hasTestMoney && { hasTestMoney: true as const }
+    return { body: { ...balanceBody(balance, config.currency), ...test } }
   })
   api.operation(operations.listBalanceDays, async ({ request, query: { days }, deadline }) => {
     const firstMs = (Math.floor(Date.now() / DAY_MS) + 1 - days) * DAY_MS
@@ -73,7 +75,7 @@ function addLists(api: Api, { groups: { products }, sessions, config }: SellerOp
 }
 
 function addStatement(api: Api, { groups: { products }, sessions, config }: SellerOptions): void {
-  const { currency, currencyDecimals } = config
+  const { currency, currencyDecimals, isPublic } = config
   const sender = new FileSender(sessions, 'A statement of yours')
   api.operation(operations.downloadStatement, async (call) => {
     const { month } = call.params
@@ -81,7 +83,7 @@ function addStatement(api: Api, { groups: { products }, sessions, config }: Sell
       name: `statement-${month}.csv`,
       text: statementOf(
         { sellerId, month },
-        { products, withDeadline, currency, currencyDecimals },
+        { products, withDeadline, currency, currencyDecimals, isPublic },
       ),
     }))
     return alreadySent

@@ -10,10 +10,13 @@ import { pagesOf } from '../../../common/pages.ts'
 import type { LedgerEntry__Output } from '../../../db-products/api.ts'
 import type { Products } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
+import { testMoneyWords } from '../../api/money-words.ts'
 import { amountsIn } from './messages.ts'
 
 export type StatementSource = Currency & {
   readonly products: Pick<Products, 'getPastTotals' | 'listEntries'>
+  /** Otherwise it is a demo, which pays its test money out. */
+  readonly isPublic?: boolean
   /** The options of a call. A long statement outlasts any one deadline. */
   readonly withDeadline: () => { readonly deadline: Deadline }
 }
@@ -84,7 +87,8 @@ export async function* statementOf(
     withDeadline(),
   )
   let totals = amountsIn(past.totals[0])
-  yield header + lines([{ atMs: fromMs, kind: 'opening', totals }])
+  const warning = source.isPublic && past.hasTestMoney ? testMoneyWords : ''
+  yield header + lines([{ atMs: fromMs, kind: 'opening', note: warning, totals }])
   const request = { context: {}, sellerId, fromMs, beforeMs, limit: PAGE_LENGTH }
   const pages = pagesOf((cursor) => products.listEntries({ ...request, cursor }, withDeadline()))
   for await (const { entries } of pages) {
@@ -92,6 +96,6 @@ export async function* statementOf(
     yield lines(entries)
   }
   const atMs = Math.min(Date.now(), beforeMs - 1)
-  const note = isFinal ? '' : 'The month has not ended.'
+  const note = `${isFinal ? '' : 'The month has not ended.'} ${warning}`.trim()
   yield lines([{ atMs, kind: 'closing', note, totals }])
 }

@@ -1,7 +1,7 @@
 /** What other pages say about the seller's money. Only this is part of the desk's first load. */
 import { Wallet } from 'lucide-preact'
 import type { BalanceBody } from '../../../seller/api/money-bodies.ts'
-import { obstacleWords } from '../../../seller/api/money-words.ts'
+import { obstacleWords, testMoneyWords } from '../../../seller/api/money-words.ts'
 import { Notice } from '../../kit/components.tsx'
 import { type Loading, useLoad } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -30,8 +30,8 @@ export function BalanceLink({ balance: { available, pending } }: Props) {
 }
 
 /** Why there will be no payout, and what to do about it. */
-export function Obstacle({ balance: { payoutObstacle: obstacle } }: Props) {
-  if (obstacle === null) return null
+export function Obstacle({ balance: { payoutObstacle: obstacle, hasTestMoney } }: Props) {
+  if (obstacle === null) return hasTestMoney ? <Notice tone="plain">{testMoneyWords}</Notice> : null
   const action = (obstacle === 'no_bank_account' || obstacle === 'bounced') && (
     <a class="button" href="/balance/details">
       Enter your bank account
@@ -40,6 +40,7 @@ export function Obstacle({ balance: { payoutObstacle: obstacle } }: Props) {
   return (
     <Notice tone={obstacle === 'no_bank_account' ? 'plain' : 'warning'} action={action}>
       {obstacleWords[obstacle]}
+      {hasTestMoney && ` ${testMoneyWords}`}
     </Notice>
   )
 }
