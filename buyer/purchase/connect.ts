@@ -6,6 +6,7 @@ import { createStripeClient } from '../../integrations/stripe/client.ts'
 import type { StripeConfig } from '../../integrations/stripe/config.ts'
 import { Failures } from '../../integrations/stripe/failures.ts'
 import type { ProcessConfig } from '../../platform/config.ts'
+import { forKeyOf, modeOfKey } from './other-mode.ts'
 import type { Providers } from './ports.ts'
 
 export type ProvidersConfig = Pick<ProcessConfig, 'tls'> &
@@ -40,7 +41,12 @@ export function connectProviders(
     stripeFailures.note(request, error)
     if (request === 'paymentIntents.capture' && !error) capturedAtUnixMs = Date.now()
   }
-  const hosted = stripe && createStripeClient({ ...stripe, timeoutMs, readLineage, onOutcome })
+  const hosted =
+    stripe &&
+    forKeyOf(
+      modeOfKey(stripe),
+      createStripeClient({ ...stripe, timeoutMs, readLineage, onOutcome }),
+    )
   return {
     payments,
     hosted,
