@@ -25,6 +25,7 @@ const shapes: Readonly<Record<string, string>> = {
   'backup 2': '0eb4c550d4a220a2',
   'sealed 1': '816971cb78720277',
   'ledger 2': '8e60ef44b5929f75',
+  'ledger 3': '10ce477c24bbef50',
   'till 2': '71471b1d74ff5c6f',
   'till 3': '6657785fcb26f8d1',
   'till 4': '57038018ccd4df23',
