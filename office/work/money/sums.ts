@@ -5,6 +5,7 @@ import type { Money } from '../../../common/money.ts'
 import { pagesFrom } from '../../../common/pages.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import type { BalanceList__Output, LedgerSums__Output } from '../../../db-products/api.ts'
+import { paymentModeOf } from '../../../integrations/stripe/config.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { amountsIn } from '../../../seller/server/money/messages.ts'
 import type { LeftOutBody, SumsBody, TotalsBody } from '../../api/money/bodies.ts'
@@ -30,8 +31,11 @@ export function totalsBody(call: OfficeCall, given: Amounts | null): TotalsBody 
   }
 }
 
-export function readSums(call: OfficeCall): Promise<LedgerSums__Output> {
-  return call.office.products.getLedgerSums({ context: {} }, call.withDeadline())
+/** Nothing is payable in test mode, because no run is made then. */
+export async function readSums(call: OfficeCall): Promise<LedgerSums__Output> {
+  const sums = await call.office.products.getLedgerSums({ context: {} }, call.withDeadline())
+  const isTest = paymentModeOf(call.office.config) === 'test'
+  return isTest ? { ...sums, payable: 0, payableSellers: 0 } : sums
 }
 
 export function readBalances(

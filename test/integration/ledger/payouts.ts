@@ -1,8 +1,9 @@
 /** Runs and payouts, also across two products groups. */
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { DAY_MS } from '../../../common/time.ts'
 import { routeProducts } from '../../../db-products/groups/router.ts'
 import { bank, type Group } from './group.ts'
+import { modeTests } from './modes.ts'
 
 const [first, second, third] = ['RUN0000001', 'RUN0000002', 'RUN0000003']
 const anyPayout = { runId: '', state: '', cursor: '', limit: 100 }
@@ -18,6 +19,8 @@ const paidIn = async ({ calls }: Group, runId: string) =>
   ])
 
 export function payoutTests(open: (options?: object) => Promise<Group>): void {
+  describe('test money', () => modeTests(open))
+
   it('a run pays those who can be paid, and neither a repeat nor another run does again [M11]', async () => {
     const group = await open()
     const { calls, owe } = group
