@@ -24,6 +24,7 @@ export function addBackupCommands(program: Command): void {
         'copiedElsewhere',
       ]),
     )
+    .option('--new-disk', 'with --now: BACKUP_DIR is on a new disk, so it may be empty')
     .option('--copied-elsewhere', 'your own job takes the file off this disk, so status counts it')
     .option(
       '--salvage',
@@ -40,6 +41,7 @@ export function addBackupCommands(program: Command): void {
       if ((file === undefined) !== (now === true)) {
         throw new UsageError('Give either a new file, or --now for the store of automatic backups.')
       }
+      if (flags.newDisk && !now) throw new UsageError('--new-disk needs --now.')
       if (!isSalvage && (json || fillFrom !== undefined)) {
         throw new UsageError(`${json ? '--json' : '--fill-from'} needs --salvage.`)
       }
@@ -49,7 +51,9 @@ export function addBackupCommands(program: Command): void {
       const cluster = await clusterToBackUp(dataDir)
       process.exitCode = await exitCodeOf(async () => {
         if (file === undefined)
-          return (await import('../backup/automatic/commands.ts')).backUpNow(cluster)
+          return (await import('../backup/automatic/commands.ts')).backUpNow(cluster, {
+            isNewDisk: flags.newDisk,
+          })
         keepSecret(cluster.directory)
         if (isSalvage) return salvage(cluster, file, { fillFrom, json })
         return backup(await withPresentMembers(cluster), file, {
