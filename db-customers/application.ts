@@ -6,6 +6,7 @@ import type { Application } from '../replication/state-machine/application.ts'
 import { customersViews } from './audit.ts'
 import { progressCounters } from './binding.ts'
 import { customersCalls, type CustomersCommand } from './calls.ts'
+import { dateSetBack } from './dates.ts'
 import { customersFeed } from './feed.ts'
 import { restored } from './restored.ts'
 import { postpone, sweep } from './sweep.ts'
@@ -29,6 +30,7 @@ export function customersApplication(): Application<CustomersCommand> {
     refusableTypes: dispatch.refusableTypes,
     groupTimeMoved: sweep,
     groupTimeCorrected: postpone,
+    dateSetBack,
     restored,
     progressCounters,
     feed: customersFeed,

@@ -8,7 +8,7 @@ import { customersCalls, type CustomersCommand } from './calls.ts'
 import { NameIndex } from './shops/name-index.ts'
 
 export function customersService(replica: ServiceContext<CustomersCommand>): RpcService {
-  const context = { groupTimeMs: replica.groupTimeMs, shopNames: new NameIndex() }
+  const context = { groupTimeMs: replica.dateMs, shopNames: new NameIndex() }
   const serving = { replica, context, costlyReads: new CostlyCalls() }
   return serviceOf(customersDefinition(), customersCalls, serving)
 }

@@ -10,6 +10,7 @@ import { productsViews } from './audit/views.ts'
 import { progressCounters } from './binding.ts'
 import { type ProductsCommand, services } from './calls.ts'
 import { pausePartners } from './consortium/roster.ts'
+import { dateSetBack } from './dates.ts'
 import { productsFeed } from './feed.ts'
 import { restoreOrders } from './fulfilment/cancel.ts'
 import { setTestOrdersAside } from './fulfilment/going-live.ts'
@@ -64,6 +65,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await remindAnew(tables)
     },
     progressCounters,
+    dateSetBack,
     audit: productsViews,
     async restored(tables, { gap, atMs }) {
       await enterSlot(group, tables)

@@ -30,7 +30,7 @@ export function productsService(
     follower,
     sellerIndexes: new SellerIndexes(),
     pictures: new PictureStore(replica, { bucket, groupName, costlyReads }),
-    groupTimeMs: () => replica.groupTimeMs(),
+    groupTimeMs: () => replica.dateMs(),
   }
   const serving = { replica, context, costlyReads }
   return {

@@ -5,7 +5,8 @@ import { addAmounts, allOf, isBalanced, NOTE_LENGTH_MAX } from '../../common/led
 import { AMOUNT_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
-import { groupTimeTable, isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { readDate } from '../../replication/state-machine/date.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { type PayeeRow, payees } from '../sellers/tables.ts'
 import { isLive } from './live.ts'
 import { balances, entries, type EntryRow, ledgerSinceVersion } from './tables.ts'
@@ -22,7 +23,7 @@ export async function book(entry: NewEntry, tables: TableSession): Promise<Entry
   assert(isBalanced(allOf(change)), `an entry makes and loses no money: ${entry.kind}`)
   const before = await tables.get(balances, { seller_id })
   const totals = addAmounts(before?.totals ?? {}, change)
-  const nowMs = entry.at_ms ?? (await tables.get(groupTimeTable, { one: true }))?.unix_ms ?? 0
+  const nowMs = entry.at_ms ?? (await readDate(tables))
   // Readers order entries by time, so it must not run backwards, not even after a restore.
   const at_ms = Math.max(nowMs, before?.at_ms ?? 0)
   const id = await nextNumber(entryCounter, tables)

@@ -190,7 +190,7 @@ async function doubtfulAmong(some: BalanceRow[], tables: TableSession): Promise<
   return new Set((rows as Pick<BalanceRow, 'seller_id'>[]).map((one) => one.seller_id))
 }
 
-const latestRun = 'latest run'
+export const latestRun = 'latest run'
 
 /** Runs are listed by their time, and group time moves in steps. So each gets a later one. */
 async function findOrBegin(

@@ -2,8 +2,9 @@
 import { type OrderTrouble, patienceMs } from '../../common/orders/orders.ts'
 import type { Rebate } from '../../common/orders/refunds.ts'
 import { IS_DISPUTED } from '../orders/tables.ts'
+import { dateSql } from '../../replication/state-machine/date.ts'
 
-const ago = (ms: number): string => `(SELECT unix_ms - ${ms} FROM state.group_time)`
+const ago = (ms: number): string => `(${dateSql} - ${ms})`
 
 const isUnpaid = (part: keyof Rebate): string =>
   `rebates -> 'granted' -> '${part}' <> rebates -> 'refunded' -> '${part}'`

@@ -8,7 +8,8 @@ import type { AccountRole } from '../../common/office/standing.ts'
 import { DAY_MS } from '../../common/time.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
-import { groupTimeTable, isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { readDate } from '../../replication/state-machine/date.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { decisionsSinceVersion, type Return, type SellerOrderRow } from './tables.ts'
 import { leftOf, stageOf } from './money/rules.ts'
 
@@ -112,7 +113,7 @@ async function mail(
   causes: Readonly<Record<'seller' | 'buyer', readonly Cause[]>>,
   tables: TableSession,
 ): Promise<void> {
-  const { unix_ms: nowMs = 0 } = (await tables.get(groupTimeTable, { one: true })) ?? {}
+  const nowMs = await readDate(tables)
   const ids = { seller: seller_id === HOUSE_SELLER ? null : seller_id, buyer: buyer_id }
   for (const role of ['seller', 'buyer'] as const) {
     const accountId = ids[role]

@@ -8,7 +8,7 @@
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { PictureType } from '../../common/pictures.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { groupTimeTable } from '../../replication/state-machine/state-tables.ts'
+import { readDate } from '../../replication/state-machine/date.ts'
 import { type GenerationRow, pictureGeneration, pictureObjects, releasedObjects } from './tables.ts'
 
 export const bucketSinceVersion = 18
@@ -96,7 +96,7 @@ export async function releaseObject(hash: string, tables: TableSession): Promise
   if ((await tables.get(pictureGeneration, theOne)) === undefined) return
   const object = await tables.get(pictureObjects, { hash })
   if (object === undefined) return
-  const released_at_ms = (await tables.get(groupTimeTable, theOne))?.unix_ms ?? 0
+  const released_at_ms = await readDate(tables)
   tables.remove(pictureObjects, { hash })
   tables.put(releasedObjects, { hash, generation: object.generation, released_at_ms })
 }

@@ -15,6 +15,13 @@ export function formatDuration(durationMs: number): string {
   return seconds < 100 ? `${seconds.toFixed(1)} s` : `${Math.round(seconds / 60)} min`
 }
 
+/** `90 min`, `26 hours`, `3 days` */
+export function formatAge(ageMs: number): string {
+  const hours = Math.floor(ageMs / 3_600_000)
+  if (hours >= 48) return `${Math.floor(hours / 24)} days`
+  return hours < 2 ? `${Math.floor(ageMs / 60_000)} min` : `${hours} hours`
+}
+
 /** Shows a dash where the number is not known. */
 export function numberColumn<Row>(
   title: string,

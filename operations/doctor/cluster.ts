@@ -9,9 +9,11 @@ import {
 import { readOverview } from '../../integrations/consortium/operator.ts'
 import { withHome } from '../cluster/consortium/home.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { formatAge } from '../cluster/format.ts'
 import { withPresentMembers } from '../cluster/groups/present.ts'
 import { isDatabaseGroup, serviceOf, type PlannedProcess } from '../cluster/plan.ts'
 import { portProblems } from '../cluster/preflight/ports.ts'
+import { groupsSetBack } from '../cluster/status/dates.ts'
 import { describeProcess } from '../cluster/status/format-status.ts'
 import { haltedGroups } from '../cluster/status/halts.ts'
 import { groupsWithoutMajority, salvageAdvice } from '../cluster/status/lost-majority.ts'
@@ -59,6 +61,13 @@ export async function checkCluster(
       .map(({ kind, found, advice }) => (kind === 'damage' ? error : warning)(kind, found, advice)),
     ...(await checkConnections(await withPresentMembers(cluster), status)),
     ...checkClocks(status),
+    ...groupsSetBack(status).map(({ group, groupTimeMs }) =>
+      warning(
+        'clock',
+        `the group time of ${group} is ${formatAge(groupTimeMs)} ahead, because the clocks once were`,
+        'check that this machine shows the right time. If so, dates and deadlines are right, too',
+      ),
+    ),
     ...(await checkPartners(cluster)),
   ]
 }

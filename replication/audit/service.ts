@@ -18,7 +18,7 @@ export function auditDefinition(): AuditDefinition {
   return loadService('replication/audit/audit.proto', 'agora.audit.v1.Audit')
 }
 
-type AuditContext = Reader & Pick<ServiceContext<never>, 'groupTimeMs' | 'lastCheck'>
+type AuditContext = Reader & Pick<ServiceContext<never>, 'dateMs' | 'lastCheck'>
 
 export function auditService(context: AuditContext, views: Views): RpcService {
   const view = z.enum(Object.keys(views)).transform((name) => views[name] as View)
@@ -37,7 +37,7 @@ export function auditService(context: AuditContext, views: Views): RpcService {
         z.object({ view, keys: z.array(z.string()).max(pageKeysMax) }),
         async ({ pool }, { view, keys }) => ({
           json: await selectTexts(pool, asManyAsFit(recordsSql(view)), [keys]),
-          groupTimeMs: context.groupTimeMs(),
+          groupTimeMs: context.dateMs(),
           diverged: [...(context.lastCheck()?.diverged ?? [])],
         }),
       ),

@@ -125,6 +125,8 @@ export type ServiceContext<Body extends { readonly type: string }> = Omit<
   readonly databaseWatch: Pick<DatabaseWatch, 'answer'>
   /** Group time at this replica, Unix ms. 0 while the group has none. */
   groupTimeMs(): number
+  /** The time that `apply` gets, and so that of all rows (state-machine/date.ts). */
+  dateMs(): number
   /** The data version in which the group writes commands. It is lower during an upgrade. */
   groupVersion(): number
   readonly metrics: Metrics

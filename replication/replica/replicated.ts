@@ -25,6 +25,7 @@ import { linkOver } from '../recording/link.ts'
 import { Recorder } from '../recording/recorder.ts'
 import { recordingsService } from '../recording/service.ts'
 import { jsonCommandCodec } from '../state-machine/command-codec.ts'
+import { dateOf } from '../state-machine/date.ts'
 import { endsBatch } from '../state-machine/group-commands.ts'
 import { AppliedRefusedEntry } from '../state-machine/verdicts.ts'
 import { PostgresStateTransfer } from '../transfer/state-transfer.ts'
@@ -161,7 +162,7 @@ async function drive<Body extends { readonly type: string }, M>(
   const refusals = halting.start(driver, metrics)
   recorder.keepRecording(driver)
   const groupTimeMs = () => stateMachine.groupTime().unixMs
-  measured.watch(driver, groupTimeMs)
+  measured.watch(driver, () => dateOf(stateMachine.groupTime()))
   const databaseWatch = new DatabaseWatch({
     ask: () => database.probes.query('SELECT 1'),
     // While a backup pauses the group, a batch is in flight, but the database has nothing to do.

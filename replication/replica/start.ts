@@ -12,6 +12,7 @@ import { openSharedDatabase } from '../shared-database/engine.ts'
 import { groupProto, groupService } from '../operator/service.ts'
 import { admitting } from '../parts/admit.ts'
 import type { GroupStatus } from '../replicated-log.ts'
+import { dateOf } from '../state-machine/date.ts'
 import { type GroupClock, startGroupClock } from '../state-machine/group-clock.ts'
 import { oldestRolling, submitInGroupVersion } from '../state-machine/versions.ts'
 import { availabilityService, watchAvailability } from './availability.ts'
@@ -119,6 +120,7 @@ async function serve<Body extends { readonly type: string }, M>(
     ageMs: () => lastBarrier.ageMs(),
     databaseWatch: engine.databaseWatch,
     groupTimeMs: () => stateMachine.groupTime().unixMs,
+    dateMs: () => dateOf(stateMachine.groupTime()),
     groupVersion: () => stateMachine.versions().group,
     metrics: engine.metrics,
     details: watchDetails({
@@ -129,7 +131,7 @@ async function serve<Body extends { readonly type: string }, M>(
       directory: engine.directory,
       databaseUrl: engine.directory === undefined ? config.databaseUrl : undefined,
       readBackupStatus: plan.readBackupStatus,
-      groupTimeMs: () => stateMachine.groupTime().unixMs,
+      groupTimeMs: () => dateOf(stateMachine.groupTime()),
     }),
     lastCheck: () => engine.lastCheck(),
   }

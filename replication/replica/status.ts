@@ -16,6 +16,8 @@ type Reported = GroupStatus & TransferProgress & StatusDetails
 
 export type ReplicaStatus = Reported & {
   readonly groupTimeMs: number
+  /** Read it with dateIn(). */
+  readonly dateMs?: number
   /** The clock of this machine. */
   readonly clockUnixMs: number
   /** Of its program. */
@@ -34,7 +36,7 @@ export type ReplicaStatus = Reported & {
 export async function statusReply(
   context: Pick<
     ServiceContext<never>,
-    'log' | 'groupTimeMs' | 'groupVersion' | 'metrics' | 'lastCheck' | 'details'
+    'log' | 'groupTimeMs' | 'dateMs' | 'groupVersion' | 'metrics' | 'lastCheck' | 'details'
   >,
   request: StatusRequest,
 ): Promise<StatusReply> {
@@ -44,6 +46,7 @@ export async function statusReply(
     ...context.log.status(),
     ...details,
     groupTimeMs: context.groupTimeMs(),
+    dateMs: context.dateMs(),
     clockUnixMs: Date.now(),
     stateVersion,
     groupVersion: context.groupVersion(),
@@ -53,6 +56,11 @@ export async function statusReply(
     json: JSON.stringify(status),
     metrics: request.metrics ? await context.metrics.metrics() : '',
   }
+}
+
+/** The date that new rows get, Unix ms. A running replica of 0.5.0 gives them group time. */
+export function dateIn({ dateMs, groupTimeMs }: ReplicaStatus): number {
+  return dateMs ?? groupTimeMs
 }
 
 /** As far as this replica knows. Not for a shared database, which decides alone. */

@@ -4,6 +4,7 @@
  */
 import type { Client } from 'pg'
 import type { Primary } from '../../platform/postgres/primary.ts'
+import { dateOf } from '../state-machine/date.ts'
 import { refuseAsynchronous } from '../../platform/postgres/external/standbys.ts'
 import { noCommittedRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { openSharedPostgres, type SharedPostgres } from '../../platform/postgres/shared-postgres.ts'
@@ -85,7 +86,7 @@ export async function openSharedDatabase<Body extends { readonly type: string },
     onFatal,
   })
   stops.add(() => log.close())
-  measured.watch(log, () => applied().time.unixMs)
+  measured.watch(log, () => dateOf(applied().time))
   let lookedAtMs = 0
   const databaseWatch = new DatabaseWatch({
     ask: async () => {

@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Client } from 'pg'
 import { assert } from '../../common/assert.ts'
+import { dateSql } from '../state-machine/date.ts'
 import { skipAheadCommand } from '../state-machine/restore.ts'
 import type { SharedStateMachine } from './state-machine.ts'
 
@@ -15,7 +16,10 @@ async function has(client: Client, sql: string): Promise<boolean> {
 /** The moment of the copy, in Unix ms. Undefined: the database has no data of this group. */
 export async function lastGroupTime(client: Client): Promise<number | undefined> {
   if (!(await has(client, "to_regclass('state.group_time')"))) return undefined
-  return (await client.query('SELECT unix_ms FROM state.group_time')).rows[0]?.unix_ms || undefined
+  // The tables of 0.5.0 and earlier have no date.
+  const hasDate = await has(client, "to_regclass('state.group_date')")
+  const sql = hasDate ? `SELECT ${dateSql} AS unix_ms` : 'SELECT unix_ms FROM state.group_time'
+  return (await client.query(sql)).rows[0]?.unix_ms || undefined
 }
 
 /** It replaces a note that no process has found yet. */

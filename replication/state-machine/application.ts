@@ -81,6 +81,14 @@ export type Restored = {
   readonly atMs: number
 }
 
+/** What an application is told when rows may be dated in the future. */
+export type SetBack = {
+  /** The present date, Unix ms. */
+  readonly dateMs: number
+  /** How far the date has just gone back. 0 after a restore, which does not know. */
+  readonly byMs: number
+}
+
 export interface Application<Body extends { readonly type: string }> {
   /** Creates the missing tables of schema `state`. Runs at every start. */
   readonly schemaSql: string
@@ -94,8 +102,9 @@ export interface Application<Body extends { readonly type: string }> {
   prefetch(bodies: readonly Body[], tables: TableSession): Promise<void>
   /**
    * Changes the state through `tables`. Must be deterministic: no clock, no randomness, no SQL
-   * functions that use them. `groupTimeMs` (Unix ms) is the same on every replica and never runs
-   * backwards. If the outcome is a refusal, all changes are undone.
+   * functions that use them. `groupTimeMs` is group time as a date (date.ts), in Unix ms. It is the
+   * same on every replica, and goes back only with dateSetBack(). If the outcome is a refusal, all
+   * changes are undone.
    */
   apply(body: Body, tables: TableSession, groupTimeMs: number): Promise<Outcome<unknown>>
   /** Whether the operator may refuse this command if `apply` fails at it. Default: none. */
@@ -115,6 +124,11 @@ export interface Application<Body extends { readonly type: string }> {
    * group time must end that much later. Must be deterministic.
    */
   groupTimeCorrected(tables: TableSession, byMs: number): Promise<void>
+  /**
+   * Called when clocks that were ahead are right again, and before `restored`. Nothing may stay
+   * dated in the future, and no deadline may end early. Must be deterministic.
+   */
+  dateSetBack?(tables: TableSession, setBack: SetBack): Promise<void>
   /**
    * Called when the rows have come from a backup, before group time moves. What has happened since
    * the backup is lost here, but not outside. Must be deterministic.

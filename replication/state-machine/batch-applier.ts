@@ -15,6 +15,7 @@ import {
   type Position,
 } from '../replicated-log.ts'
 import type { AppliedResult, Application, Command, RequestContext } from './application.ts'
+import { dateOf, dateSinceVersion, nextDateBehindMs } from './date.ts'
 import { type ClockBody, type GroupBody, isClockCommand, isGroupCommand } from './group-commands.ts'
 import {
   forgetTimeMs,
@@ -30,6 +31,7 @@ import { applyRestore, isRestoreBody } from './restore.ts'
 import {
   clockTable,
   deleteExpiredResultsSql,
+  groupDateTable,
   groupTimeTable,
   groupVersionTable,
   type ResultRow,
@@ -172,8 +174,8 @@ export class BatchApplier<Body extends { readonly type: string }> {
     const tables = new Recorder(session, this.#application.feed)
     session.beginCommand()
     const outcome = isRestoreBody(body)
-      ? await applyRestore(body, session, this.#application, time.unixMs)
-      : await this.#application.apply(body, tables, time.unixMs)
+      ? await applyRestore(body, session, this.#application, dateOf(time))
+      : await this.#application.apply(body, tables, dateOf(time))
     // A refusal must change nothing, even if the application did before it refused.
     if (outcome.ok) session.keepCommand()
     else await session.undoCommand()
@@ -231,10 +233,15 @@ export class BatchApplier<Body extends { readonly type: string }> {
 
   async #moveGroupTime(latest: Readings, memberCount: number | undefined): Promise<void> {
     const before = this.applied
-    const { time, readings, correctionMs } = nextGroupTime(before.time, latest, memberCount)
+    const { readings, correctionMs, ...next } = nextGroupTime(before.time, latest, memberCount)
+    const hasDate = before.versions.group >= dateSinceVersion && next.time.unixMs > 0
+    const dateBehindMs = hasDate ? nextDateBehindMs(next.time, readings) : 0
+    const backMs = dateBehindMs - before.time.dateBehindMs
+    const time = backMs === 0 ? next.time : { ...next.time, dateBehindMs }
     this.applied = { ...before, time, readings }
     // All SQL comes before the puts, because it first writes the rows that were put.
-    if (correctionMs > 0) await this.#application.groupTimeCorrected(this.#session, correctionMs)
+    await this.#dateJumped(correctionMs - backMs)
+    if (backMs !== 0) this.#session.put(groupDateTable, { one: true, behind_ms: dateBehindMs })
     if (time !== before.time) await this.#groupTimeMoved(before.time)
     for (const member of before.readings.keys()) {
       if (!readings.has(member)) this.#session.remove(clockTable, { member })
@@ -244,6 +251,13 @@ export class BatchApplier<Body extends { readonly type: string }> {
       const { unixMs, aheadMs } = reading
       this.#session.put(clockTable, { member, stamp_ms: unixMs, ahead_ms: aheadMs })
     }
+  }
+
+  async #dateJumped(byMs: number): Promise<void> {
+    if (byMs > 0) await this.#application.groupTimeCorrected(this.#session, byMs)
+    if (byMs >= 0) return
+    const setBack = { dateMs: dateOf(this.applied.time), byMs: -byMs }
+    await this.#application.dateSetBack?.(this.#session, setBack)
   }
 
   async #groupTimeMoved(before: GroupTime): Promise<void> {
@@ -278,7 +292,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
     if (feed) await trimFeed(this.#session, feed.kept, time.unixMs)
     const tables = new Recorder(this.#session, feed)
     for (let left = isOldGroup ? 1 : expiryRunsMax; left > 0; left -= 1) {
-      if ((await this.#application.groupTimeMoved(tables, time.unixMs)) !== 'more') break
+      if ((await this.#application.groupTimeMoved(tables, dateOf(time))) !== 'more') break
     }
     await tables.record(time.unixMs)
   }

@@ -5,7 +5,8 @@
  * A member's reading goes on at the pace of real time, whatever happens to its clock
  * (group-clock.ts). When the clocks of a majority have been set forward, group time is *corrected*:
  * it jumps to them, and all deadlines move by the same amount. So nothing expires because of a
- * clock. When clocks have been set back, group time stays ahead of them.
+ * clock. When clocks have been set back, group time stays ahead of them, and only the date
+ * follows (date.ts).
  *
  * It also decides how long results are kept, and when a request is too old. A client may send
  * several copies of a request, and only one of them may be applied. The stored result of the first
@@ -29,9 +30,17 @@ export type GroupTime = {
   readonly gapToMs: number
   /** The sum of all corrections. */
   readonly correctedMs: number
+  /** How far the date is behind. */
+  readonly dateBehindMs: number
 }
 
-export const noGroupTime: GroupTime = { unixMs: 0, gapFromMs: 0, gapToMs: 0, correctedMs: 0 }
+export const noGroupTime: GroupTime = {
+  unixMs: 0,
+  gapFromMs: 0,
+  gapToMs: 0,
+  correctedMs: 0,
+  dateBehindMs: 0,
+}
 
 /** What a member has submitted last. */
 export type Reading = {
@@ -53,7 +62,7 @@ const retentionMs: Readonly<Record<Retention, number>> = {
 export type Readings = ReadonlyMap<MemberId, Reading>
 
 /** Smaller differences do not matter: group time moves in steps of a few seconds anyway. */
-const correctionMinMs = 2_000
+export const correctionMinMs = 2_000
 
 /**
  * A reading that includes the corrections up to `correctedMs`, as it is after all of them. A clock
@@ -94,7 +103,7 @@ export function nextGroupTime(
   // Requests that are under way must not age by the correction, so it counts as a gap.
   const unixMs = time.unixMs + aheadMs
   const correctedMs = time.correctedMs + aheadMs
-  const jumped = { unixMs, gapFromMs: time.unixMs, gapToMs: unixMs, correctedMs }
+  const jumped = { ...time, unixMs, gapFromMs: time.unixMs, gapToMs: unixMs, correctedMs }
   return { time: advance(jumped, corrected), readings: corrected, correctionMs: aheadMs }
 }
 
@@ -107,7 +116,7 @@ function advance(time: GroupTime, readings: Readings): GroupTime {
 }
 
 /** Of two middle values it takes the lower one, so that nothing expires too early. */
-function lowerMedian(values: readonly number[]): number | undefined {
+export function lowerMedian(values: readonly number[]): number | undefined {
   const sorted = [...values].sort((a, b) => a - b)
   return sorted[Math.floor((sorted.length - 1) / 2)]
 }

@@ -45,6 +45,8 @@ export const restoreCommandSchema = z.discriminatedUnion('type', [
     /** Of the rows. */
     version: z.number().refine(isRestorable, 'must be the data version of a release'),
     gap: gapSchema,
+    /** By the clock of the machine that took the backup. Old log entries lack it. */
+    takenAtMs: count.optional(),
     tables: z.array(
       z.strictObject({
         name,
@@ -70,6 +72,7 @@ type Schemas = Pick<Application<never>, 'schemaSql' | 'migrations' | 'formerSche
 const ownTables: ReadonlySet<string> = new Set([
   'clock',
   'group_time',
+  'group_date',
   'group_version',
   'changes',
   'feed',
@@ -132,7 +135,7 @@ export const restoreStateSql = `
 export async function applyRestore(
   body: RestoreBody | SkipAheadBody,
   session: TableSession,
-  application: Schemas & Pick<Application<never>, 'restored'>,
+  application: Schemas & Pick<Application<never>, 'restored' | 'dateSetBack'>,
   groupTimeMs: number,
 ): Promise<Outcome<unknown>> {
   if (body.type === 'storeRows') return succeed(body.rows)
@@ -145,6 +148,11 @@ export async function applyRestore(
   }
   const outcome = await fillEmpty(body, session, application)
   if (!outcome.ok) return outcome
+  if (body.takenAtMs !== undefined) {
+    // The date of the lost group may have been ahead. Or the clocks here may be behind.
+    const dateMs = Math.max(groupTimeMs, body.takenAtMs)
+    await application.dateSetBack?.(session, { dateMs, byMs: 0 })
+  }
   if (body.gap) await application.restored?.(session, { gap: body.gap, atMs: groupTimeMs })
   if (await isGroupAt(bindingSinceVersion, session)) {
     await markRestored({ gap: body.gap ?? 0, atMs: groupTimeMs }, session)

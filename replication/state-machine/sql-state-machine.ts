@@ -165,10 +165,11 @@ export class SqlStateMachine<Body extends { readonly type: string }>
 }
 
 export async function readApplied(client: Client): Promise<Applied> {
-  const [position, clock, time, version] = await Promise.all([
+  const [position, clock, time, date, version] = await Promise.all([
     client.query(readPositionSql),
     client.query<ClockRow>('SELECT * FROM state.clock'),
     client.query('SELECT * FROM state.group_time'),
+    client.query('SELECT behind_ms FROM state.group_date'),
     client.query('SELECT version FROM state.group_version'),
   ])
   const now = time.rows[0]
@@ -180,6 +181,7 @@ export async function readApplied(client: Client): Promise<Applied> {
           gapFromMs: now.gap_from_ms,
           gapToMs: now.gap_to_ms,
           correctedMs: now.corrected_ms,
+          dateBehindMs: date.rows[0]?.behind_ms ?? 0,
         }
       : noGroupTime,
     readings: new Map(

@@ -1,6 +1,6 @@
 /**
  * The tables that every replica has besides its application's. Schema `state` is the same on all
- * replicas: results of requests, clocks, group time, version. Schema `replica` is this one's own:
+ * replicas: results of requests, clocks, group time, date, version. Schema `replica` is this one's own:
  * the position.
  */
 import {
@@ -39,6 +39,10 @@ export const stateSchemaSql = `
     forgotten_ms bigint NOT NULL,
     corrected_ms bigint NOT NULL
   ) WITH (fillfactor = 10);
+  CREATE TABLE IF NOT EXISTS state.group_date (
+    one       boolean PRIMARY KEY CHECK (one),
+    behind_ms bigint NOT NULL
+  );
   CREATE TABLE IF NOT EXISTS state.group_version (
     one     boolean PRIMARY KEY CHECK (one),
     version integer NOT NULL
@@ -98,6 +102,13 @@ export const groupTimeTable = defineTable({
     forgotten_ms: 'bigint',
     corrected_ms: 'bigint',
   },
+})
+
+/** How far the date is behind group time (date.ts). No row: not at all. */
+export const groupDateTable = defineTable({
+  name: 'state.group_date',
+  key: ['one'],
+  columns: { one: 'boolean', behind_ms: 'bigint' },
 })
 
 /** In which version the group writes commands (versions.ts). No row: version 1. */

@@ -151,7 +151,7 @@ export const floors = {
     // What spans these.
     ...['shops', 'consortium', 'portals', 'office', 'deletion', 'mail', 'audit'],
     // The group as a whole, its clients, and its process.
-    ...['feed', 'numbers', 'binding', 'calls', 'upgrade', 'application'],
+    ...['feed', 'numbers', 'dates', 'binding', 'calls', 'upgrade', 'application'],
     ...['groups', 'api', 'config', 'service', 'replica', 'main'],
   ],
   'operations/cluster': [

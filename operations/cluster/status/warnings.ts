@@ -9,10 +9,11 @@ import { backupAgeMs, type DiskStatus } from '../../../replication/replica/watch
 import { reserveBytes } from '../../../replication/transfer/export-files.ts'
 import { type BackupsState, overdueAfterMs, readBackupsState } from './backups-state.ts'
 import { type Cluster, isOnNetwork } from '../cluster.ts'
-import { formatDuration, formatSize } from '../format.ts'
+import { formatAge, formatDuration, formatSize } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import { describeStale, type VariablesByProcess } from '../settings/stale.ts'
 import { damageWarnings } from './damage.ts'
+import { dateWarnings } from './dates.ts'
 import { bucketWarnings } from './pictures.ts'
 import type { ProcessStatus, Warning } from './status.ts'
 
@@ -60,6 +61,7 @@ export function withWarnings(
   const members = processes.filter(({ role }) => role !== 'removed')
   const all = [
     ...damageWarnings(members),
+    ...dateWarnings(members),
     ...ofAutomaticBackups(members, situation),
     ...ofBackup(members, situation),
     ...ofCertificates(members, situation),
@@ -217,10 +219,4 @@ function inFiles({ replication }: ProcessStatus): number {
 
 function sum(values: readonly number[]): number {
   return values.reduce((total, one) => total + one, 0)
-}
-
-export function formatAge(ageMs: number): string {
-  const hours = Math.floor(ageMs / hourMs)
-  if (hours >= 48) return `${Math.floor(hours / 24)} days`
-  return hours < 2 ? `${Math.floor(ageMs / 60_000)} min` : `${hours} hours`
 }

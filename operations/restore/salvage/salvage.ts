@@ -6,6 +6,7 @@
  * the purchases on which they disagree.
  */
 import type { Cluster } from '../../cluster/cluster.ts'
+import { dateIn } from '../../../replication/replica/status.ts'
 import { type ReplicaGroup, replicaGroups } from '../../cluster/plan.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
@@ -119,13 +120,13 @@ function partOf({ group, survey, copy }: Found, earlier: Earlier | undefined): P
   const about = { group: group.name, ...members }
   const filling = earlier && fillingOf(group.name, earlier)
   const isBehind = copy === undefined || (earlier && lacksRowsOf(earlier.totals, copy))
-  const reachedMs = best && !isBehind ? best.status.groupTimeMs + clockMarginMs : 0
+  const reachedMs = best && !isBehind ? dateIn(best.status) + clockMarginMs : 0
   if (filling !== undefined && reachedMs < Date.parse(filling.report.asOf)) {
     return { rows: filling.rows, report: { ...about, ...filling.report } }
   }
   if (best === undefined || copy === undefined) throw noSurvivor(group, survey, earlier)
   const { index: position, isEmpty } = copy
-  const asOf = new Date(best.status.groupTimeMs).toISOString()
+  const asOf = new Date(dateIn(best.status)).toISOString()
   const unapplied = Math.max(0, loggedIndex - position)
   return { rows: copy, report: { ...about, source: best.name, position, asOf, unapplied, isEmpty } }
 }

@@ -50,6 +50,8 @@ export async function openGroup(
   const context = { currency: 'USD', terms, groupTimeMs: () => nowMs } as never
   const source = { pool: client, rows: noCommittedRows } as never
   let [index, nowMs, purchases] = [0, 1_700_000_000_000, 0]
+  /** How far group time is ahead of the clock, which shows `nowMs`. */
+  let leadMs = 0
 
   async function applyAll(commands: readonly unknown[]) {
     const batch = ordered(index + 1, commands)
@@ -60,7 +62,7 @@ export async function openGroup(
   }
   /** Applies commands as they stand in the log. Resolves with the value of the last. */
   async function apply(...bodies: readonly object[]) {
-    const commands = bodies.map((body) => command(body as never, { submittedAtMs: nowMs }))
+    const commands = bodies.map((body) => command(body as never, { submittedAtMs: nowMs + leadMs }))
     const values = (await applyAll(commands)).map(({ outcome }) => {
       if (outcome.ok) return outcome.value
       throw new AppError(outcome.code)
@@ -81,8 +83,12 @@ export async function openGroup(
   async function pass(durationMs: number, stepMs = 5_000): Promise<void> {
     for (const untilMs = nowMs + durationMs; nowMs < untilMs; ) {
       nowMs = Math.min(nowMs + stepMs, untilMs)
-      await applyAll([{ ...clock(0, nowMs), body: { ...clock(0, nowMs).body, version } }])
+      await submitReading(nowMs + leadMs)
     }
+  }
+  async function submitReading(unixMs: number): Promise<void> {
+    const { request, body } = clock(0, unixMs)
+    await applyAll([{ request, body: { ...body, aheadMs: nowMs - unixMs, version } }])
   }
   if (!stored) await pass(10_000)
 
@@ -152,6 +158,13 @@ export async function openGroup(
     apply,
     pass,
     jump: (durationMs: number) => pass(durationMs, durationMs / 8),
+    async setClock(byMs: number): Promise<void> {
+      const unixMs = nowMs + leadMs
+      nowMs += byMs
+      leadMs = Math.max(0, leadMs - byMs)
+      await submitReading(unixMs)
+    },
+    groupTimeMs: () => machine.groupTime().unixMs,
     async upgrade(): Promise<void> {
       await applyAll([upgradeCommand(stateVersion)])
       await pass(10_000)

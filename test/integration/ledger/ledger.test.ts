@@ -5,6 +5,7 @@ import { wholeReceipt } from '../../../roles/api/order-client.ts'
 import { readReceipt } from '../../../roles/server/receipts.ts'
 import { scratchPostgres } from '../postgres/postgres-fixture.ts'
 import { claimTests } from './claims.ts'
+import { clockTests } from './clocks.ts'
 import { HOLD_MS, openGroup } from './group.ts'
 import { payoutTests } from './payouts.ts'
 import { releaseTests } from './release.ts'
@@ -16,6 +17,7 @@ const legal = { name: 'Mugs Ltd', addressLines: ['1 Kiln Lane'], taxId: '', taxP
 describe('payouts', () => payoutTests((options) => openGroup(postgres(), options)))
 describe('claims', () => claimTests((options) => openGroup(postgres(), options)))
 describe('beside the latest release', () => releaseTests(postgres))
+describe('after a wrong clock', () => clockTests((options) => openGroup(postgres(), options)))
 describe('tax rates', () => taxTests((options) => openGroup(postgres(), options)))
 
 it('each shipment is pending for the holding time, and the first brings the postage [M5, M7]', async () => {

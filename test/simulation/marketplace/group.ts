@@ -112,6 +112,7 @@ export class Group<Body extends { readonly type: string }> {
         barrier: async () => undefined,
       },
       groupTimeMs,
+      dateMs: groupTimeMs,
       groupVersion: () => stateVersion,
       databaseWatch: { answer: (work: () => Promise<unknown>) => work() },
       requestLog: {

@@ -1,0 +1,56 @@
+/**
+ * The date is what applications get as their time. It is group time, unless the clocks were ahead
+ * once and are right again. Group time cannot follow them back, so the date is then *set back*: it
+ * stays behind group time by a fixed amount, and goes on at the same pace. The application moves its
+ * deadlines with it (docs/internals/decisions/0081).
+ */
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { correctionMinMs, type GroupTime, lowerMedian, type Readings } from './group-time.ts'
+import { groupDateTable, groupTimeTable } from './state-tables.ts'
+
+/** Until a group has this version, its date is group time. */
+export const dateSinceVersion = 25
+
+/** Readings differ by a few seconds after a restart, and setting the date back reads all orders. */
+const setBackMinMs = 10_000
+/** What a clock without NTP may have gained by the time that somebody sets it. */
+const driftMaxMs = 5 * 60_000
+
+/** Unix ms. 0 while the group has no time. */
+export function dateOf({ unixMs, dateBehindMs }: GroupTime): number {
+  return unixMs - dateBehindMs
+}
+
+/** For code that applies a command, and is not handed the date. */
+export async function readDate(tables: Pick<TableSession, 'get'>): Promise<number> {
+  const time = await tables.get(groupTimeTable, { one: true })
+  const date = await tables.get(groupDateTable, { one: true })
+  return (time?.unix_ms ?? 0) - (date?.behind_ms ?? 0)
+}
+
+export const dateSql =
+  '(SELECT unix_ms - coalesce((SELECT behind_ms FROM state.group_date), 0) FROM state.group_time)'
+
+/**
+ * How far the date is behind group time after these readings. It takes a majority of the clocks to
+ * move it either way.
+ *
+ * It goes back only if that undoes a jump of group time. Otherwise the clocks are wrong now, as
+ * after a dead battery, and following them would misdate all that has happened since their time.
+ */
+export function nextDateBehindMs(time: GroupTime, readings: Readings): number {
+  const aheadMs = [...readings.values()].map((reading) => reading.aheadMs)
+  const atMostMs = -(lowerMedian(aheadMs) ?? 0)
+  if (atMostMs <= 0) return 0
+  if (atMostMs <= time.dateBehindMs - correctionMinMs) return atMostMs
+  const atLeastMs = lowerMedian(aheadMs.map((ms) => -ms)) ?? 0
+  const isSetBack = atLeastMs >= time.dateBehindMs + setBackMinMs
+  return isSetBack && atLeastMs <= jumpedMs(time) + driftMaxMs ? atLeastMs : time.dateBehindMs
+}
+
+/** Clocks that are set forward cause a correction, and those that start ahead cause a gap. */
+function jumpedMs({ correctedMs, gapFromMs, gapToMs, dateBehindMs }: GroupTime): number {
+  // The first gap is the group's beginning.
+  const gapMs = gapFromMs === 0 ? 0 : gapToMs - gapFromMs
+  return Math.max(correctedMs, gapMs, dateBehindMs)
+}
