@@ -33,7 +33,7 @@ export type AuditReport = {
   readonly replicas: Readonly<Record<string, number>>
   /** A sentence for each replica and each partner that could not be read, and for Stripe. */
   readonly skipped: readonly string[]
-  /** False if anything was skipped. Purchases at Stripe may then be missing in `covered` and `money`. */
+  /** False if anything was skipped. `covered` and `money` may then lack purchases at Stripe. */
   readonly isComplete: boolean
 }
 

@@ -5,7 +5,6 @@ import type { Tolerance } from '../../../platform/config.ts'
 import { refuseMistakes } from '../../../platform/settings/env-file.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { type Cluster, plannedCluster } from '../cluster.ts'
-import { ClusterDirectory } from '../directory.ts'
 import { runningParts } from '../processes/running.ts'
 
 /** Runs `start` unless `.env` has a mistake. The operator hears of whatever either throws. */
@@ -29,11 +28,7 @@ const toleratesAllButMail: Tolerance = ({ variable }) =>
 
 function clusterForEmail(dataDir: string | undefined): Cluster | undefined {
   try {
-    const cluster = plannedCluster(dataDir, toleratesAllButMail)
-    const { RUNTIME_DIRECTORY } = process.env
-    if (!RUNTIME_DIRECTORY || cluster.directory.exists()) return cluster
-    // Without the data disk, the service's folder in /run remembers that the email was sent.
-    return { ...cluster, directory: new ClusterDirectory(RUNTIME_DIRECTORY) }
+    return plannedCluster(dataDir, toleratesAllButMail)
   } catch {
     // The start has failed for the same reason, and says so.
     return undefined
