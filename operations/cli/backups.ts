@@ -69,7 +69,7 @@ With --key, it needs no marketplace yet. Without a file, it takes the newest bac
 folder of the BACKUP_ variables. Without --key, it fills an empty marketplace that is running.
 If it is interrupted, repeat it. See docs/operating/backup.md.
 Exit codes: 0 done, 1 failed, 2 refused, 5 with --key: restored, but the audit finds differences,
-7 the bucket, a group or the payment service does not answer.`
+7 the bucket, a group or the payment service does not answer, or the audit had to skip something.`
 
 const needingKey = { list: '--list', rehearse: '--rehearse', yes: '--yes', basePort: '--base-port' }
 
@@ -147,7 +147,7 @@ function gapOption(): Option {
 
 /** A mistake in `.env` may hide BACKUP_KEEP_DAYS, so no backup is then too old. */
 async function clusterToBackUp(dataDir: string | undefined): Promise<Cluster> {
-  const { toleratesFile, warnOfMistakes } = await import('../cluster/preflight/settings-check.ts')
+  const { toleratesFile, warnOfMistakes } = await import('../cluster/settings/mistakes.ts')
   const cluster = clusterWithReplicas(dataDir, toleratesFile)
   if (!warnOfMistakes(cluster)) return cluster
   const backups = cluster.config.backups && { ...cluster.config.backups, keepDays: keepDaysMax }

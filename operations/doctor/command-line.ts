@@ -15,7 +15,7 @@ export function addDoctorCommand(program: Command): void {
     .action(async ({ dataDir, json }) => {
       const { checkAll } = await import('./doctor.ts')
       const { doctorExitCode, formatFindings } = await import('../cluster/preflight/finding.ts')
-      const { toleratesFile } = await import('../cluster/preflight/settings-check.ts')
+      const { toleratesFile } = await import('../cluster/settings/mistakes.ts')
       const findings = await checkAll(plannedCluster(dataDir, toleratesFile))
       const text = json === true ? JSON.stringify(findings) : formatFindings(findings)
       write('stdout', `${text}\n`)

@@ -1,22 +1,12 @@
-/** What starts, `doctor`, `status` and `backup` say about `.env` and the OTEL_ variables. */
-import {
-  loadConfig,
-  processEnvironment,
-  shellEnvironment,
-  type Tolerance,
-} from '../../../platform/config.ts'
-import {
-  ConfigError,
-  ConfigReader,
-  describeConfigProblem,
-} from '../../../platform/config-reader.ts'
+/** What `up`, `start-server-group` and `doctor` say about `.env` and the OTEL_ variables. */
+import { processEnvironment } from '../../../platform/config.ts'
+import { ConfigReader, describeConfigProblem } from '../../../platform/config-reader.ts'
 import { tracesConfig } from '../../../platform/observability/traces-config.ts'
-import { mistakesIn, originOf, settingsProblems } from '../../../platform/settings/env-file.ts'
+import { originOf, settingsProblems } from '../../../platform/settings/env-file.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
-import { type Cluster, givenTo } from '../cluster.ts'
-import { clusterConfig } from '../config.ts'
-import { addressVariables, engineVariables } from '../config/variables.ts'
+import type { Cluster } from '../cluster.ts'
+import { wrongValues } from '../settings/mistakes.ts'
 import { error, type Finding, ok, warning } from './finding.ts'
 
 export function checkSettings(cluster: Cluster): Finding[] {
@@ -28,39 +18,6 @@ export function checkSettings(cluster: Cluster): Finding[] {
   )
   const ofValues = wrongValues(cluster).map((found) => error(subject, found, 'see .env.example'))
   return [...ofFile, ...ofValues, ...checkTraces()]
-}
-
-/** With a default in place of one of these, a command would miss the cluster or misread its data. */
-const neededToLook: readonly string[] = [
-  ...addressVariables,
-  ...engineVariables,
-  ...['DATA_DIR', 'CLUSTER_SECRET', 'DATABASE_URL', 'CURRENCY', 'CURRENCY_DECIMALS'],
-  ...['TLS_CA', 'TLS_CERT', 'TLS_KEY'],
-]
-
-/** For `status`, `doctor` and `backup`, which must work while `.env` has a wrong value. */
-export const toleratesFile: Tolerance = ({ variable }) =>
-  !neededToLook.includes(variable) && shellEnvironment()[variable] === undefined
-
-/** Those that were tolerated when the cluster was loaded. */
-function wrongValues(cluster: Cluster): string[] {
-  try {
-    loadConfig(clusterConfig, { ...givenTo(cluster), ...cluster.environment })
-    return []
-  } catch (reason) {
-    if (!(reason instanceof ConfigError)) throw reason
-    return reason.problems.map((problem) =>
-      describeConfigProblem(problem, originOf(problem.variable, givenTo(cluster))),
-    )
-  }
-}
-
-/** For a command that goes on all the same. True if it has told the user of any. */
-export function warnOfMistakes(cluster: Cluster): boolean {
-  const mistakes = [...mistakesIn(), ...wrongValues(cluster)]
-  if (mistakes.length === 0) return false
-  say([...mistakes, 'Until that is corrected, Agora refuses to start or restart.'].join('\n'))
-  return true
 }
 
 function checkTraces(): Finding[] {

@@ -24,7 +24,7 @@ export function addStatusCommand(program: Command): void {
       const { printResult } = await import('./print.ts')
       const { untilWhole } = await import('./problems.ts')
       const { warnedStatus } = await import('./warned.ts')
-      const { toleratesFile, warnOfMistakes } = await import('../preflight/settings-check.ts')
+      const { toleratesFile, warnOfMistakes } = await import('../settings/mistakes.ts')
       // Also if there is no cluster.
       process.exitCode = nothingWorks
       const cluster = existingCluster(dataDir, toleratesFile)
