@@ -108,10 +108,10 @@ export class Hosts {
     rmSync(join(this.folder, `disk-${host}`), { recursive: true })
   }
 
-  /** Starts a program at the operator's place. */
-  spawn(words: readonly string[]): ChildProcess {
+  /** Starts a program at the operator's place, or else in the network of a host. */
+  spawn(words: readonly string[], host = this.addresses.length): ChildProcess {
     const quoted = words.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ')
-    const inside = this.#namespaces.inside(this.addresses.length, `exec ${quoted}`)
+    const inside = this.#namespaces.inside(host, `exec ${quoted}`)
     const PATH = `${join(this.folder, 'bin')}:${process.env.PATH}`
     const env = { PATH, HOME: this.folder, AGORA_NODE: lent.node }
     return spawn(inside.command, inside.arguments, { cwd: this.folder, env })

@@ -1,7 +1,9 @@
 /**
- * Follows the manual on hosts with systemd and Caddy: from a clone to a purchase over HTTPS, and
- * back from a destroyed disk. Each test goes on with what the one before has left.
+ * Follows the manual on hosts with systemd and Caddy: from a clone to a purchase over HTTPS, back
+ * from a destroyed disk, and from test money to a real payout.
+ * Each test goes on with what the one before has left.
  */
+import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
@@ -9,6 +11,7 @@ import { assetPath } from '../../../platform/assets.ts'
 import { shellWord } from '../../../platform/postgres/processes.ts'
 import { linux, needs, program, root } from '../../../platform/testing/needs.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
+import { checkoutIdOf } from '../../stripe/stand-in.ts'
 import { commitWorkingTree } from '../package/folder.ts'
 import { Hosts, ran } from './hosts.ts'
 import { lent, missingForImage, operator } from './image.ts'
@@ -26,12 +29,16 @@ function commandsIn(guide: string): string[][] {
   })
 }
 
-const [[init = ''] = [], install = [], [addOperator = '', ...makeItYours] = []] =
+const [[init = ''] = [], install = [], [addOperator = '', ...makeItYours] = [], script = []] =
   commandsIn('opening.md')
-const restore =
-  commandsIn('backup.md')
-    .flat()
-    .find((command) => command.startsWith('./agora restore')) ?? ''
+
+function commandIn(guide: string, beginning: string): string {
+  const commands = commandsIn(guide).flat()
+  const found = commands.find((command) => command.startsWith(beginning))
+  if (found === undefined) throw new Error(`${guide} lacks the command ${beginning}`)
+  return found
+}
+
 const installCommandsIn = (said: string) => said.match(/(?<=^ +)sudo .*?(?=\r?$)/gm)
 
 /** A user, whose folder tries the quoting of the unit. */
@@ -39,6 +46,13 @@ type Place = { readonly host: number; readonly shell: string; readonly folder: s
 const first: Place = { host: 0, shell: 'sh', folder: `/home/${operator}/100% mine` }
 /** Root, as on many rented machines. */
 const second: Place = { host: 1, shell: 'sudo -H sh', folder: '/root/agora' }
+/** A script sets it up, with disks for the data and the backups. */
+const third: Place = { host: 2, shell: 'sh', folder: `/home/${operator}/agora` }
+const fstab = `/srv/disk /srv/data none bind,nofail 0 0
+tmpfs /mnt/other-disk tmpfs nofail 0 0
+`
+
+type Answer = string | (() => Promise<string>)
 
 const authority = '/var/lib/caddy/.local/share/caddy/pki/authorities/local/root.crt'
 const email = 'bea@example.com'
@@ -66,7 +80,7 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
     on(place.host, inFolder(place, command), input)
 
   /** Types the command at a terminal, and each answer when its question appears. */
-  async function talk(place: Place, command: string, answers: Record<string, string>) {
+  async function talk(place: Place, command: string, answers: Record<string, Answer>) {
     const child = hosts.spawn([
       'ssh',
       '-tt',
@@ -76,11 +90,12 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
     const open = Object.entries(answers)
     let seen = ''
     const ended = ran(child)
-    child.stdout?.on('data', (text: string) => {
+    child.stdout?.on('data', async (text: string) => {
       seen += text
       if (open[0] === undefined || !seen.includes(open[0][0])) return
       seen = ''
-      child.stdin?.write(`${open.shift()?.[1]}\r`)
+      const answer = open.shift()?.[1]
+      child.stdin?.write(`${typeof answer === 'function' ? await answer() : answer}\r`)
     })
     const { code, said } = await ended
     expect([code, open], said).toEqual([0, []])
@@ -106,8 +121,17 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
     })
   }
 
+  /** Resolves with the id of the item. */
+  async function admitSeller(place: Place): Promise<string> {
+    await type(place, './agora status --wait 300')
+    await outside.run('apply', 'EUR')
+    await expect(outside.run('offer', 'EUR')).rejects.toThrow('ACCOUNT_RESTRICTED')
+    await type(place, './agora accounts approve seller sam')
+    return await outside.run('offer', 'EUR')
+  }
+
   beforeAll(async () => {
-    hosts = new Hosts(2)
+    hosts = new Hosts(3)
     outside = new Outside(hosts)
     commitWorkingTree(join(hosts.folder, 'repository'))
     await Promise.all([hosts.prepare(), outside.start()])
@@ -131,6 +155,8 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
       Currency: 'EUR',
       'of the shop': 'shop.example',
       "sellers' desk": 'desk.example',
+      'How buyers pay': 'test',
+      'Your commission': '5',
       'Mail server': outside.smtpUrl,
       Sender: '',
       'Your own address': 'ann@example.com',
@@ -138,13 +164,19 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
       Region: '',
       'Access key': outside.bucket.BACKUP_S3_ACCESS_KEY,
       'Secret key': outside.bucket.BACKUP_S3_SECRET_KEY,
+      'From your copy': async () => {
+        keyFile = await type(first, 'cat agora-backup.key && rm agora-backup.key')
+        return /^AGE-.*/m.exec(keyFile)?.[0] ?? ''
+      },
     })
     expect(installCommandsIn(said)).toEqual(install)
     expect(said).not.toContain('warning:')
     expect(said).not.toContain(outside.bucket.BACKUP_S3_SECRET_KEY)
+    // As if she had brought it back for a rehearsal.
+    await type(first, 'cat >agora-backup.key', keyFile)
     await publish(first)
 
-    itemId = await outside.run('offer', 'EUR')
+    itemId = await admitSeller(first)
     await outside.run('signUp', email)
     const link = outside.mailbox.linkIn(await outside.mailbox.waitFor(email, 'Confirm'))
     expect(link).toMatch(/^https:\/\/shop\.example\//)
@@ -176,7 +208,6 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
       [ ! -r agora-backup.key ] || echo key`
     const asService = `sudo nsenter -m -t ${pid} /sbin/runuser -u ${operator} -- sh`
     expect(await on(first.host, asService, look)).toBe('.agora-live\n')
-    keyFile = await type(first, 'cat agora-backup.key && rm agora-backup.key')
 
     const password = 'a long password of hers'
     await talk(first, addOperator, { assword: password, Repeat: password })
@@ -235,6 +266,7 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
     await type(second, 'cat >agora-backup.key', keyFile)
     const access = Object.entries(outside.bucket).map(([name, value]) => `${name}=${value}\n`)
     await type(second, 'cat >.env', access.join(''))
+    const restore = commandIn('backup.md', './agora restore')
     const said = await talk(second, restore, { 'stopped for good?': 'y' })
     expect(installCommandsIn(said)).toEqual(install)
     expect(await type(second, 'stat -c %a .env')).toMatch(/^6[04]0$/m)
@@ -261,5 +293,89 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
     await type(second, 'systemctl restart agora && ./agora status --wait 300')
     const isStored = async () => /^agora-.*\.age$/m.test(await type(second, "ls '/srv/my backups'"))
     await until(isStored, 'the service stores a backup', seldom)
+    await hosts.kill(second.host)
+  })
+
+  it('a script opens a marketplace in test mode, on a disk of its own', async () => {
+    await bootWithClone(third)
+    await on(
+      third.host,
+      `sudo ln -s ${lent.node}/bin/* /usr/local/bin && sudo tee -a /etc/fstab`,
+      fstab,
+    )
+    await on(third.host, `sudo install -d -o ${operator} /srv/disk /srv/data /mnt/other-disk`)
+    await on(third.host, 'sudo systemctl daemon-reload && sudo mount -a')
+    const own = `--data-dir /srv/data --desk desk.example --local-authority \
+      --smtp-url ${outside.smtpUrl} --operator-email operator@example.com`
+    const lines = script
+      .join('\n')
+      .replaceAll('ssh market', `ssh ${hosts.addresses[third.host]}`)
+      .replace('--payments', `${own} --payments`)
+    const { code, said } = await hosts.run(['sh', '-c', lines])
+    expect([code, installCommandsIn(said)], said).toEqual([0, install])
+    await type(third, 'echo PAYOUT_HOLD_DAYS=0 >>.env')
+    await publish(third)
+
+    itemId = await admitSeller(third)
+    await outside.run('signUp', email)
+    await outside.run('buy', itemId)
+    await outside.run('shipAll', '')
+    const early = await hosts.on(third.host, inFolder(third, './agora payouts run'))
+    expect(early.said).toContain('test mode')
+    expect(early.code).not.toBe(0)
+  })
+
+  it('after going live, only the second purchase is paid out', async () => {
+    const { account, variables } = outside.stripe.live
+    const live = { ...variables, STRIPE_API_URL: await outside.offerStripeTo(third.host) }
+    const lines = Object.entries(live).map(([name, value]) => `${name}=${value}\n`)
+    await type(third, "sed -i '/^PAYMENT_PROVIDER=/d' .env && cat >>.env", lines.join(''))
+    for (const step of ['./agora restart', './agora go-live']) {
+      await type(third, commandIn('stripe.md', step))
+    }
+
+    const buying = outside.spawn('buyTwoAtStripe', itemId)
+    const ended = ran(buying)
+    const [page] = await Promise.race([
+      once(buying.stdout ?? buying, 'data'),
+      ended.then(({ said }) => [said]),
+    ])
+    expect(account.pay(checkoutIdOf(page)), page).toBe(true)
+    expect(await ended).toMatchObject({ code: 0 })
+    await outside.run('shipAll', '')
+
+    // Two lamps at 44.90, less 5 %. With the one from test mode, it would be 127.96.
+    const paid = '1 payout of 85.31 EUR'
+    const made = await type(third, commandIn('payouts.md', './agora payouts run'))
+    expect(made).toContain(paid)
+    const run = /Run (\w+)/.exec(made)?.[1] ?? ''
+    for (const step of ['./agora payouts file', './agora payouts paid']) {
+      const command = commandIn('payouts.md', step).replace('R3SSDPQ134', run)
+      expect(await type(third, command)).toContain(paid)
+    }
+    expect(await type(third, `cat payouts-${run}.csv`)).toContain('85.31')
+    await type(third, './agora audit')
+  })
+
+  it('a boot without the data disk opens no shop, and the operator gets an email', async () => {
+    const books = await outside.run('books', itemId)
+    await on(third.host, 'sudo systemctl stop agora && sudo umount /srv/data')
+    // As if the data had been copied from here to the disk.
+    await on(third.host, 'cp /srv/disk/public.json /srv/data')
+    await on(third.host, 'sudo systemctl mask srv-data.mount')
+    await hosts.reboot(third.host)
+    const isTold = () =>
+      outside.mailbox.mails.some(({ parsed }) => parsed.text?.includes('sudo mount /srv/data'))
+    await until(isTold, 'the operator hears of the mount', seldom)
+    expect(await on(third.host, 'ls /srv/data')).toBe('public.json\n')
+    expect(await outside.curl('https://shop.example/')).toMatch(/^HTTP\S+ 50[23]/)
+
+    await on(third.host, 'sudo systemctl stop agora && sudo systemctl unmask srv-data.mount')
+    await on(third.host, 'sudo systemctl start agora && findmnt /srv/data')
+    await type(third, './agora status --wait 300')
+    expect(await outside.run('books', itemId)).toBe(books)
+    expect(await on(third.host, 'systemctl show -p OOMPolicy -p After agora')).toMatch(
+      /OOMPolicy=continue.*mnt-other\\+x2ddisk\.mount/s,
+    )
   })
 })

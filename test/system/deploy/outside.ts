@@ -1,4 +1,4 @@
-/** The world around a test host: a bucket, a mail server, and people who know its host names. */
+/** The world around a test host: a bucket, a mail server, Stripe, and people who know its host names. */
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
@@ -9,16 +9,18 @@ import { type Mailbox, openMailbox } from '../../../integrations/mail/testing/ma
 import { assetPath } from '../../../platform/assets.ts'
 import { type Seaweed, startSeaweed } from '../../../platform/object-store/seaweed.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
+import { type StandIn, startStandIn } from '../../stripe/stand-in.ts'
 import { type Hosts, ran } from './hosts.ts'
 import type { Listening } from './relay.ts'
 import type { Errand } from './shopping.ts'
 
-const ports = { bucket: 8333, mail: 2525 }
+const ports = { bucket: 8333, mail: 2525, stripe: 4242 }
 const programAt = (name: string) => [process.execPath, assetPath(`dist/test/system/deploy/${name}`)]
 
 export class Outside {
   mailbox!: Mailbox
   seaweed!: Seaweed
+  stripe!: StandIn
   readonly #hosts: Hosts
   readonly #relays: Server[] = []
   /** Set while the next upload of a part is to stall. */
@@ -46,9 +48,16 @@ export class Outside {
 
   async start(): Promise<void> {
     this.mailbox = await openMailbox()
+    this.stripe = await startStandIn()
     this.seaweed = await startSeaweed(join(this.#hosts.folder, 'bucket'), firstPort + 900)
     await this.#relay(ports.mail, this.mailbox.url)
     await this.#relay(ports.bucket, this.seaweed.settings.PICTURES_S3_URL)
+  }
+
+  /** Resolves with its URL on that host. Without TLS, Agora sends a key only to loopback. */
+  async offerStripeTo(host: number): Promise<string> {
+    await this.#relay(ports.stripe, this.stripe.url, host)
+    return `http://127.0.0.1:${ports.stripe}`
   }
 
   /** Resolves when the next upload has begun to send a part, of which nothing more gets through. */
@@ -82,6 +91,7 @@ export class Outside {
   async stop(): Promise<void> {
     for (const relay of this.#relays) relay.close()
     await this.mailbox?.close()
+    await this.stripe?.close()
     await this.seaweed?.stop()
   }
 
@@ -91,12 +101,12 @@ export class Outside {
     return this.#hosts.spawn(['sh', '-c', script, 'sh', ...words])
   }
 
-  async #relay(port: number, url: string): Promise<void> {
+  async #relay(port: number, url: string, host?: number): Promise<void> {
     const path = join(this.#hosts.folder, `${port}.sock`)
     const relay = createServer((near) => this.#pass(near, Number(new URL(url).port)))
     this.#relays.push(relay)
     await once(relay.listen(path), 'listening')
-    const { stdout } = this.#hosts.spawn([...programAt('relay.js'), String(port), path])
+    const { stdout } = this.#hosts.spawn([...programAt('relay.js'), String(port), path], host)
     const [said] = await once(stdout as NodeJS.EventEmitter, 'data')
     if (String(said) !== ('listening' satisfies Listening)) throw new Error(`The relay: ${said}`)
   }

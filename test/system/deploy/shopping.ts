@@ -25,15 +25,38 @@ const seller = createSellerClient({ ...options, servers: ['https://desk.example'
 const buyer = createBuyerClient({ ...options, servers: ['https://shop.example'] })
 const print = (line: string): void => void process.stdout.write(`${line}\n`)
 
-async function buy(itemId: string): Promise<void> {
+async function fillCart(itemId: string, quantity: number) {
   await buyer.clearCart()
-  print((await buyer.buy(await buyer.addToCart(itemId, 1), goodCard)).id)
+  await buyer.addToCart(itemId, quantity)
+  const address = { name: 'Bea', line1: 'Am Markt 1', city: 'Bonn', postalCode: '53111' }
+  return await buyer.setDelivery({ address: { ...address, country: 'DE' }, pickup: [] })
+}
+
+async function buy(itemId: string): Promise<void> {
+  print((await buyer.buy(await fillCart(itemId, 1), goodCard)).id)
+}
+
+async function allOrders(): Promise<OrderBody[]> {
+  await seller.login({ username: 'sam', password })
+  const first = await seller.listOrders({ limit: 100 })
+  return await allPages(first, (next) => seller.nextPage<OrderBody>(next))
 }
 
 const errands = {
+  /** Signs a seller up, with all of the setup. */
+  async apply(currency: string) {
+    await signUp(seller, 'sam')
+    const free = { amount: 0, currency }
+    await seller.setShipping({
+      zones: [{ countries: ['*'], first: free, further: free }],
+      pickup: [],
+    })
+    await seller.setLegalDetails({ name: 'Sam', addressLines: ['Bonn'], taxId: '', taxPercent: 0 })
+    await seller.setBankAccount({ holder: 'Sam', number: 'DE89370400440532013000', password })
+  },
   /** Prints the id of the item. */
   async offer(currency: string) {
-    await signUp(seller, 'sam')
+    await seller.login({ username: 'sam', password })
     const price = { ...lamp.price, currency }
     print((await seller.createItem({ ...lamp, price, quantity: units })).item.id)
   },
@@ -47,14 +70,24 @@ const errands = {
     await buyer.login({ username: 'bea', password })
     await buy(itemId)
   },
+  /** Prints the address of Stripe's page, and waits until somebody has paid there. */
+  async buyTwoAtStripe(itemId: string) {
+    await buyer.login({ username: 'bea', password })
+    await buyer.buy(await fillCart(itemId, 2), undefined, {
+      onUnpaid: ({ payment }) => print(payment?.url ?? ''),
+    })
+  },
+  async shipAll() {
+    for (const { id, state } of await allOrders()) {
+      if (state === 'open') await seller.shipOrder(id, {})
+    }
+  },
   async keepBuying(itemId: string) {
     await buyer.login({ username: 'bea', password })
     for (; ; await sleep(pauseMs)) await buy(itemId)
   },
   async books(itemId: string) {
-    await seller.login({ username: 'sam', password })
-    const first = await seller.listOrders({ limit: 100 })
-    const orders = await allPages(first, (next) => seller.nextPage<OrderBody>(next))
+    const orders = await allOrders()
     const books: Books = {
       purchases: orders.map(({ purchaseId }) => purchaseId),
       unitsGone: units - (await seller.getItem(itemId)).item.quantity,
