@@ -1,6 +1,6 @@
 /** What a start does about a public marketplace: before anything is written, and once it is ready. */
 import { commandLineCall } from '../../../office/work/office.ts'
-import { changeSettings } from '../../../office/work/settings.ts'
+import { tellSetupRule } from '../../../office/work/setup-rule.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import type { Cluster } from '../cluster.ts'
 import type { ClusterDirectory } from '../directory.ts'
@@ -12,7 +12,7 @@ import {
   readPublicMark,
 } from '../directory/public-mark.ts'
 import { refuseUnfinishedRestore } from '../directory/unfinished-restore.ts'
-import { withOffice } from '../office/calls.ts'
+import { newWrite, withDeadline, withOffice } from '../office/calls.ts'
 
 /**
  * Call it before the cluster is loaded, which would put a new secret into an empty mount point. It
@@ -31,7 +31,15 @@ export function requireFounded(directory: ClusterDirectory): void {
 export async function finishFirstStart(cluster: Cluster): Promise<void> {
   const mark = readPublicMark(cluster.directory)
   if (mark?.awaits !== 'first start') return
-  const rules = { sellersNeedApproval: true, sellersNeedSetup: true }
-  await withOffice(cluster, (office) => changeSettings(commandLineCall(office), rules))
+  // Without an entry in the audit log, so that a restore still finds the groups empty.
+  await withOffice(cluster, async (office) => {
+    const { customers } = office
+    await customers.changeSettings(
+      { context: newWrite(), sellersNeedApproval: true },
+      withDeadline(),
+    )
+    await customers.requireSetup({ context: newWrite(), isRequired: true }, withDeadline())
+    await tellSetupRule(commandLineCall(office))
+  })
   markPublic(cluster.directory, { name: mark.name })
 }
