@@ -7,10 +7,11 @@ import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { gapRule, gapSchema } from '../../replication/state-machine/gap.ts'
 import { say } from '../../roles/cli/output.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { type Cluster, operatorCluster } from '../cluster/cluster.ts'
+import { type Cluster, operatorCluster, plannedCluster } from '../cluster/cluster.ts'
 import { keepDaysMax } from '../cluster/config/backups.ts'
 import { addClusterCommand, parseCount } from '../cluster/flags.ts'
 import { keepSecret } from '../cluster/secrets/keep.ts'
+import { addCopyCommands } from './copies.ts'
 
 const exitCodesHelp = `
 Exit codes: 0 done, 1 failed, 2 refused, 7 a group or the payment service does not answer.`
@@ -62,6 +63,7 @@ export function addBackupCommands(program: Command): void {
       })
     })
   addRestoreCommand(program)
+  addCopyCommands(program)
 }
 
 const restoreHelp = `
@@ -71,7 +73,7 @@ If it is interrupted, repeat it. See docs/operating/backup.md.
 Exit codes: 0 done, 1 failed, 2 refused, 5 with --key: restored, but the audit finds differences,
 7 the bucket, a group or the payment service does not answer, or the audit had to skip something.`
 
-const needingKey = { list: '--list', rehearse: '--rehearse', yes: '--yes', basePort: '--base-port' }
+const yesHelp = 'do not ask whether the old marketplace is stopped for good'
 
 function addRestoreCommand(program: Command): void {
   addClusterCommand(program, 'restore', 'bring a marketplace back from a backup')
@@ -79,7 +81,7 @@ function addRestoreCommand(program: Command): void {
     .option('--key <keyfile>', 'the key file that opens your encrypted backups')
     .addOption(new Option('--list', 'only list the backups').conflicts(['rehearse', 'yes']))
     .option('--rehearse', 'try it in a folder of its own, and reach nobody outside')
-    .option('--yes', 'do not ask whether the old marketplace is stopped')
+    .option('--yes', yesHelp)
     .option('--base-port <port>', 'use other ports than the old marketplace', parseCount)
     .option('--keep-payments', 'the payment service still has its ledger: leave it as it is')
     .option('--json', 'print what was settled, and what is left to you, as JSON')
@@ -89,15 +91,13 @@ function addRestoreCommand(program: Command): void {
       if (!flags.list) refuseMistakes()
       if (flags.key !== undefined) {
         const { restoreWithKey } = await import('../restore/command.ts')
-        let exitCode: number | undefined
-        const ofFailure = await exitCodeOf(async () => {
-          exitCode = await restoreWithKey(file, flags)
-        })
-        process.exitCode = exitCode ?? ofFailure
+        process.exitCode = await exitCodeOf(() => restoreWithKey(file, flags))
         return
       }
-      const [, flag] = Object.entries(needingKey).find(([name]) => name in flags) ?? []
-      if (flag !== undefined) throw new UsageError(`${flag} needs --key KEYFILE.`)
+      if (flags.list) throw new UsageError('--list needs --key KEYFILE.')
+      if (flags.basePort !== undefined && !flags.rehearse) {
+        throw new UsageError('--base-port needs --key KEYFILE or --rehearse.')
+      }
       if (file === undefined)
         throw new UsageError('Expected --key KEYFILE, or the file of a backup.')
       const { isSealed } = await import('../backup/sealed/archive.ts')
@@ -105,30 +105,41 @@ function addRestoreCommand(program: Command): void {
       const { isKeyFile } = await import('../backup/sealed/keys.ts')
       if (isKeyFile(file)) throw new UsageError(`${file} is a key file. Put --key before it.`)
       const { dataDir, keepPayments = false, gap, json = false } = flags
+      if (flags.rehearse) {
+        const { rehearseFile } = await import('../restore/rehearse-file.ts')
+        const options = { dataDir, basePort: flags.basePort, keepPayments, gap, json }
+        process.exitCode = await exitCodeOf(() => rehearseFile(file, options))
+        return
+      }
+      const { confirmIfHarmful } = await import('../restore/before.ts')
       const { restore } = await import('../restore/restore.ts')
       const { withPresentMembers } = await import('../cluster/groups/present.ts')
       const cluster = await withPresentMembers(clusterWithReplicas(dataDir))
-      process.exitCode = await exitCodeOf(() => restore(cluster, file, { keepPayments, gap, json }))
+      process.exitCode = await exitCodeOf(async () => {
+        if (!flags.yes) await confirmIfHarmful(cluster, file)
+        await restore(cluster, file, { keepPayments, gap, json })
+      })
     })
 }
 
 export function addAfterRestoreCommand(program: Command): void {
-  addClusterCommand(program, 'after-restore', 'make a restored copy of your own PostgreSQL safe')
+  addClusterCommand(program, 'after-restore', 'make data safe that you have put back from a copy')
+    .option('--yes', yesHelp)
     .addOption(gapOption())
     .addHelpText(
       'after',
-      `\nRun it before you start Agora. See docs/operating/own-postgresql.md.${exitCodesHelp}`,
+      `\nFor a copy of the data directory, or of your own PostgreSQL. Run it before you start Agora.\nSee docs/reference/restore.md.${exitCodesHelp}`,
     )
-    .action(async ({ dataDir, gap: given }) => {
+    .action(async ({ dataDir, gap, yes: isConfirmed = false }) => {
       const { afterRestore } = await import('../restore/after-restore.ts')
       const { aboutPayouts, aboutVariables } = await import('../backup/lost-time.ts')
-      const { config } = operatorCluster(dataDir)
+      const cluster = plannedCluster(dataDir)
       process.exitCode = await exitCodeOf(async () => {
-        const gap = (await afterRestore(config, given)).toLocaleString('en')
-        say(`You can start Agora. New ids leave a gap of ${gap}, and open orders wait.`)
+        await afterRestore(cluster, { gap, isConfirmed })
+        say('Start Agora. Its servers wait until you have run ./agora settle. New ids leave a gap.')
         say(aboutPayouts)
         say(aboutVariables)
-        if (config.pictureBucket)
+        if (cluster.config.pictureBucket)
           say('Once it runs, check the bucket: ./agora items check-pictures')
       })
     })
@@ -165,10 +176,11 @@ function clusterWithReplicas(dataDir: string | undefined, tolerates?: Tolerance)
   )
 }
 
-async function exitCodeOf(work: () => Promise<void>): Promise<number> {
+/** `work` may resolve with an exit code of its own. */
+async function exitCodeOf(work: () => Promise<unknown>): Promise<number> {
   try {
-    await work()
-    return exitCodes.ok
+    const result = await work()
+    return typeof result === 'number' ? result : exitCodes.ok
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     say(error.message)

@@ -1,22 +1,57 @@
-/** `./agora after-restore`: does for a copy of your own PostgreSQL what `restore` does at its end. */
+/**
+ * `./agora after-restore`: does what `restore` does at its end, for data that other tools have put
+ * back: a copy of the data directory, of your own PostgreSQL, or of both.
+ */
+import type { Cluster } from '../cluster/cluster.ts'
+import { reachedAfterRestore } from '../cluster/directory/copy.ts'
+import { isCopy, originalOf, takePlace } from '../cluster/directory/place.ts'
+import { refuseUnfinishedRestore } from '../cluster/directory/unfinished-restore.ts'
+import { replicaGroups } from '../cluster/plan.ts'
 import { type DatabaseConfig, sharingGroups } from '../cluster/preflight/database-problems.ts'
 import { AppError, messageOf } from '../../common/errors.ts'
 import { UnusableDatabase } from '../../platform/postgres/errors.ts'
 import { openSharedPostgres, type SharedPostgres } from '../../platform/postgres/shared-postgres.ts'
+import { noteRestoredCopy } from '../../replication/replica/restored-copy.ts'
 import { lastGroupTime, noteRestore } from '../../replication/shared-database/restored.ts'
+import { forgetNotedTime, usedNotePath } from '../../replication/shared-database/used.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { gapSince } from '../backup/lost-time.ts'
+import { confirmStopped } from './before.ts'
+import { refuseRehearsal, refuseRunning } from './copied.ts'
 
 const connectTimeoutMs = 20_000
 
+type Options = { readonly gap?: number | undefined; readonly isConfirmed: boolean }
+
+/** The groups carry it out at their next start. Throws UsageError or AppError. */
+export async function afterRestore(cluster: Cluster, { gap, isConfirmed }: Options): Promise<void> {
+  const { config, directory } = cluster
+  const sharing = sharingGroups(config)
+  if (sharing.length === 0 && directory.replicaFolders().length === 0 && !isCopy(directory)) {
+    throw new UsageError(`${directory.path} has no data. Put it back first.`)
+  }
+  refuseRehearsal(directory)
+  refuseUnfinishedRestore(directory)
+  for (const one of [directory, originalOf(directory)]) if (one) refuseRunning(one)
+  const reached = reachedAfterRestore(config)
+  if (reached.length > 0 && !isConfirmed) await confirmStopped(reached)
+  if (sharing.length > 0) await noteInDatabases(config, gap)
+  for (const group of sharing) forgetNotedTime(usedNotePath(directory.path, group))
+  for (const { name: groupName, kind } of replicaGroups(config)) {
+    // On a machine without its replicas, the note would wait for a member that is added later.
+    const isHere = directory.replicaFolders().some((name) => name.startsWith(`${groupName}-`))
+    if (isHere && config.engines[kind] === 'replicas') {
+      noteRestoredCopy({ dataDir: directory.path, groupName }, gap)
+    }
+  }
+  if (directory.exists()) takePlace(directory)
+}
+
 /** Resolves with the gap. Throws UsageError, or AppError if PostgreSQL does not answer. */
-export async function afterRestore(config: DatabaseConfig, given?: number): Promise<number> {
+export async function noteInDatabases(config: DatabaseConfig, given?: number): Promise<number> {
   const groups = sharingGroups(config)
-  if (groups.length === 0 || config.databaseUrl === undefined) {
-    throw new UsageError(
-      'This is for the engine postgres, and needs DATABASE_URL. ./agora restore does the same for ' +
-        'replicas.',
-    )
+  if (config.databaseUrl === undefined) {
+    throw new UsageError('The engine postgres needs DATABASE_URL, and nothing was changed.')
   }
   const opened: SharedPostgres[] = []
   try {

@@ -1,8 +1,11 @@
 /** What a restore checks, plans and asks before it writes anything. */
 import { dirname, join } from 'node:path'
 import { confirm } from '../../platform/terminal/confirm.ts'
+import { readBackup } from '../backup/read.ts'
 import type { Carried } from '../backup/sealed/carried.ts'
+import type { Cluster } from '../cluster/cluster.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
+import { reachedAfterRestore } from '../cluster/directory/copy.ts'
 import { refuseSharedDatabase } from '../cluster/config/database-url.ts'
 import { processEnvironment, settingsAtStart, shellEnvironment } from '../../platform/config.ts'
 import { checkAdding } from '../../platform/settings/add-to-file.ts'
@@ -66,13 +69,38 @@ export function planRehearsal(directory: ClusterDirectory, carried: Carried): Pr
 const whyStopped =
   'If the old marketplace still runs, both sell the same goods, and both take payments.'
 
-/** Throws UsageError unless a person says so. */
-export async function confirmStopped(): Promise<void> {
+/** `reached`: what the old one loses to this one. Throws UsageError unless a person says so. */
+export async function confirmStopped(reached: readonly string[] = []): Promise<void> {
+  if (reached.length > 0) say(`This takes over the old marketplace's ${reached.join(', ')}.`)
   say(whyStopped)
   if (!process.stdin.isTTY || !process.stderr.isTTY) {
-    throw new UsageError('Nothing was changed. Add --yes when it is stopped, or use --rehearse.')
+    throw new UsageError(
+      'Nothing was changed. Add --yes when it is stopped for good. To try a backup without ' +
+        'harm, use ./agora restore --rehearse.',
+    )
   }
   // Ctrl-C at the question rejects.
   if (await confirm('Is the old marketplace stopped for good?').catch(() => false)) return
   throw new UsageError('Nothing was changed.')
+}
+
+/** For a restore by hand, which asks only if it could harm the old one. Throws UsageError. */
+export async function confirmIfHarmful({ config }: Cluster, path: string): Promise<void> {
+  const reached = reachedAfterRestore(config)
+  if (reached.length > 0) await confirmStopped(reached)
+  // The servers may have a key that this command lacks, or get one later.
+  else if (await hasCheckouts(path)) await confirmStopped(['payments at Stripe'])
+}
+
+async function hasCheckouts(path: string): Promise<boolean> {
+  let place = -1
+  for await (const line of readBackup(path)) {
+    if ('format' in line) {
+      const table = line.tables.customers?.find(({ name }) => name === 'purchases')
+      place = table?.columns.findIndex(({ name }) => name === 'checkout') ?? -1
+    } else if ('rows' in line && line.group === 'customers' && line.table === 'purchases') {
+      if (line.rows.some((row) => row[place])) return true
+    }
+  }
+  return false
 }

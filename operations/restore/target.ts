@@ -62,7 +62,8 @@ export function targetDirectory(options: TargetOptions): ClusterDirectory {
   return directory
 }
 
-function rehearsalDirectory(dataDir: string | undefined): ClusterDirectory {
+/** Throws UsageError. */
+export function rehearsalDirectory(dataDir: string | undefined): ClusterDirectory {
   const real = openDirectory(undefined).path
   const directory = openDirectory(dataDir ?? `${real}-rehearsal`)
   if (directory.path !== real) return directory
@@ -99,7 +100,7 @@ const portsOfCluster = 1_300
  */
 export async function rehearsalCluster(
   directory: ClusterDirectory,
-  { carried, basePort }: Source,
+  { carried, basePort }: Omit<Source, 'plan'>,
 ): Promise<Cluster> {
   const real = shapeOf(carried)
   const small = { customers: 1, products: 1, sellers: 1, buyers: 1, portals: 0 }

@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
+import { jsonIn } from '../../../common/json.ts'
 import { refuseNewer } from '../../../common/newer-data.ts'
 import { readOrEmpty } from '../../../platform/missing-files.ts'
 import { makePrivateFolder } from '../../../platform/private-folder.ts'
@@ -37,18 +38,10 @@ function readMark(directory: ClusterDirectory): Mark | undefined {
   const path = markPath(directory)
   const text = readOrEmpty(path)
   if (text === '') return undefined
-  const stored = Object(parsedOrUndefined(text))
+  const stored = Object(jsonIn(text))
   refuseNewer(path, { found: stored.version ?? version, known: version })
   // A damaged mark proves nothing.
   return markShape.safeParse(stored).data ?? { path: directory.path, fingerprint: '' }
-}
-
-function parsedOrUndefined(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }
 
 function isSameFolder(one: ClusterDirectory, other: ClusterDirectory): boolean {

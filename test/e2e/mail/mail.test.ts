@@ -288,7 +288,7 @@ it('a restore sends no mail that was due in the backup [Z4]', async () => {
     prepare: async (path) => writeFileSync(join(path, 'cluster-secret'), secret, { mode: 0o600 }),
   })
   kill(cluster, 'buyer-0', 'seller-0')
-  expect(await cluster.agoraMeanwhile(['restore', backup])).toMatchObject({ status: 0 })
+  expect(await cluster.agoraMeanwhile(['restore', backup, '--yes'])).toMatchObject({ status: 0 })
   await startAgain(cluster, 'buyer-0', 'seller-0')
   await order('After the restore')
   // Each address gets its mails in the order in which they are due.

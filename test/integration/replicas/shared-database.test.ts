@@ -2,7 +2,7 @@
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { lockCounter, seriesCounter } from '../../../db-products/ledger/restored.ts'
-import { afterRestore } from '../../../operations/restore/after-restore.ts'
+import { noteInDatabases } from '../../../operations/restore/after-restore.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { connectTo, Places, urlOf } from '../postgres/postgres-fixture.ts'
 import { checkSharedDatabase } from '../../../operations/doctor/shared-database.ts'
@@ -90,16 +90,16 @@ it('leave a gap in the ids, once, and lock payouts after their database was rest
   const databaseUrl = urlOf(server, 'copy')
   const engine = { customers: 'replicas', products: 'postgres' } as const
   const config = { engines: engine, databaseUrl, productGroups: [[]] }
-  await expect(afterRestore(config)).rejects.toThrow('has no marketplace')
+  await expect(noteInDatabases(config)).rejects.toThrow('has no marketplace')
   three = await startThree('products', { ...engines, DATABASE_URL: databaseUrl })
   const group = three
   await group.write(1)
-  await expect(afterRestore(config)).rejects.toThrow('is running, and nothing was changed')
+  await expect(noteInDatabases(config)).rejects.toThrow('is running, and nothing was changed')
   await Promise.all([0, 1, 2].map((id) => group.stop(id)))
   // PostgreSQL may notice a little later that the processes are gone.
   let gap = 0
   await eventually(async () => {
-    gap = await afterRestore(config)
+    gap = await noteInDatabases(config)
   })
   expect(gap).toBeGreaterThanOrEqual(1_000_000)
   await Promise.all([0, 1, 2].map((id) => group.start(id)))
@@ -114,6 +114,23 @@ it('leave a gap in the ids, once, and lock payouts after their database was rest
   await client.end()
   expect(rows).toEqual([{ serial: 1 }, { serial: gap + 2 }])
   expect(marks).toHaveLength(2)
+})
+
+it('refuse a database that has gone back in time, until after-restore has run [M13]', async () => {
+  const databaseUrl = urlOf(server, 'older')
+  three = await startThree('products', { ...engines, DATABASE_URL: databaseUrl })
+  const group = three
+  await group.write(1)
+  await Promise.all([0, 1, 2].map((id) => group.stop(id)))
+  const client = await connectTo(server, 'older_products')
+  await client.query('UPDATE state.group_time SET unix_ms = unix_ms - 3600000')
+  await client.end()
+  await expect(group.start(0)).rejects.toThrow('run ./agora after-restore')
+  const engine = { customers: 'replicas', products: 'postgres' } as const
+  await eventually(async () => {
+    await noteInDatabases({ engines: engine, databaseUrl, productGroups: [[]] })
+  })
+  await group.start(0)
 })
 
 it('do not begin empty when their database is dropped', async () => {

@@ -7,7 +7,6 @@ import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import { whoNeedsSecret } from '../../../operations/cluster/secrets/keep.ts'
 import { readStatus } from '../../../operations/cluster/status/status.ts'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
-import { restore } from '../../../operations/restore/restore.ts'
 import { settle } from '../../../operations/settle/settle.ts'
 import { until } from '../../../platform/until.ts'
 import { createSellerClient } from '../../../seller/api.ts'
@@ -218,10 +217,6 @@ describe('a backup of a busy marketplace', () => {
     await expect(settle(empty, { json: false })).rejects.toThrow('customers group has no data')
     // This must leave it empty.
     await backUp(cluster)
-    const early = (): Promise<void> => restore(empty, path, { keepPayments: true, json: false })
-    await expect(early()).rejects.toThrow('./agora kill buyer-0')
-    cluster.signal('buyer-0', 'SIGSTOP')
-    await expect(early()).rejects.toThrow('./agora kill buyer-0')
     // It would finish the purchase that was under way.
     kill(cluster, 'buyer-0')
     const kept = cluster.agora(['restore', '--keep-payments', path])

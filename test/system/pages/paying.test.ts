@@ -283,7 +283,7 @@ describe('in a browser, with Stripe', needs(browser), () => {
       environment: environment(),
       prepare: async (path) => writeFileSync(join(path, 'cluster-secret'), secret, { mode: 0o600 }),
     })
-    expect(await cluster.agoraMeanwhile(['restore', backup])).toMatchObject({ status: 0 })
+    expect(await cluster.agoraMeanwhile(['restore', backup, '--yes'])).toMatchObject({ status: 0 })
 
     const page = await windows.open(cluster.report.office)
     await logIn(page, username)
