@@ -9,7 +9,6 @@ import { createStripeClient } from '../../../integrations/stripe/client.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
-import { kill, startAgain } from '../../e2e/outages.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { beginUnpaid, payingAt } from '../../e2e/stripe/market.ts'
 import { settingsOf } from '../../stripe/account.ts'
@@ -19,8 +18,9 @@ const file = join(folderForAll(), 'backup.gz')
 const stripe = await startStandIn()
 const { account } = stripe
 let cluster: TestCluster
+let original: TestCluster | undefined
 afterAll(async () => {
-  await cluster?.remove()
+  for (const one of [cluster, original]) await one?.remove()
   await stripe.close()
 })
 
@@ -84,7 +84,7 @@ async function payTwice({ id: reference }: Begun): Promise<Pick<Begun, 'checkout
   return { checkoutId }
 }
 
-it('settles or names all that Stripe has done since the backup', async () => {
+it('settles or names all that Stripe has done since the backup [Y21]', async () => {
   cluster = await start()
   const seller = await newSeller(cluster.report)
   const { id: itemId } = (await seller.createItem({ ...lamp, price: usd(1_000), quantity: 20 }))
@@ -99,15 +99,15 @@ it('settles or names all that Stripe has done since the backup', async () => {
   await until(() => atStripe(refunded)?.refunded === 2_000, 'it is refunded')
   const lost = await pay(await begin(itemId))
   const [lostOpen, lostHeld] = [await begin(itemId), await begin(itemId)]
-  await cluster.remove()
+  original = cluster
+  await original.stop()
   account.pay(lostHeld.checkoutId)
   const second = await payTwice(paidSince)
 
   cluster = await start()
   const early = await cluster.agoraMeanwhile(['restore', file])
-  expect([early.status, early.stderr]).toEqual([2, expect.stringContaining('kill buyer-0')])
-  kill(cluster, 'buyer-0')
-  const restored = await cluster.agoraMeanwhile(['restore', file, '--json'])
+  expect([early.status, early.stderr]).toEqual([2, expect.stringContaining('Add --yes')])
+  const restored = await cluster.agoraMeanwhile(['restore', file, '--yes', '--json'])
   expect(restored.stderr).toContain('Payouts are locked')
   const { settled, named }: SettleReport = JSON.parse(restored.stdout)
   expect(Object.fromEntries(settled.map((one) => [one.purchaseId, one.steps]))).toEqual({
@@ -126,7 +126,6 @@ it('settles or names all that Stripe has done since the backup', async () => {
   const own = await cluster.agoraMeanwhile(['settle', '--void', paidSince.checkoutId])
   expect([own.status, own.stderr]).toEqual([2, expect.stringContaining('nothing was changed')])
   await run(0, 'settle', '--void', second.checkoutId)
-  await startAgain(cluster, 'buyer-0')
   const again = ({ buyer: { token } }: Begun) =>
     createBuyerClient({ servers: cluster.report.buyers, token, giveUpAfterMs: 60_000 })
   await pay({ ...waiting, buyer: again(waiting) })
@@ -144,6 +143,19 @@ it('settles or names all that Stripe has done since the backup', async () => {
   ])
   const { money } = await run<AuditReport>(0, 'audit')
   expect(money).toMatchObject({ charged: 8_000, refunded: 4_000, balances: 4_000, underWay: 0 })
+
+  await cluster.stop()
+  await original.start()
+  const returned = await original.agoraMeanwhile(['settle'])
+  expect([returned.status, returned.stderr]).toEqual([7, expect.stringContaining('has taken over')])
+  await original.agoraMeanwhile(['refund', paidSince.id])
+  await until(async () => {
+    const { stdout, stderr } = await (original as TestCluster).agoraMeanwhile(['status'])
+    return (stdout + stderr).includes('has taken over')
+  }, 'the original says that it is replaced')
+  expect(atStripe(paidSince)).toMatchObject({ refunded: 0 })
+  await original.stop()
+  await cluster.start()
 
   await stripe.close()
   const [audited, settling] = await Promise.all([
