@@ -33,8 +33,8 @@ const ordersSql = (columns: string, mode: string, limit: number): string => `
   SELECT ${columns} FROM state.seller_orders WHERE ${mode}
   ORDER BY mode, seller_id, id LIMIT ${limit}`
 
-export const testOrdersSql = ordersSql('id', "mode = 'test'", ORDERS_AT_ONCE)
-export const anyUnreadOrderSql = ordersSql('id', 'mode IS NULL', 1)
+const testOrdersSql = ordersSql('id', "mode = 'test'", ORDERS_AT_ONCE)
+const anyUnreadOrderSql = ordersSql('id', 'mode IS NULL', 1)
 
 /** `heavy`: there is more, and this step was as large as one may be. */
 export async function setTestOrdersAside(tables: TableSession): Promise<'more' | 'heavy' | 'done'> {

@@ -33,9 +33,9 @@ export async function closeBooks(order: SellerOrderRow, tables: TableSession): P
 }
 
 /** Every other command waits meanwhile. */
-export const ENTRIES_AT_ONCE = 100
+const ENTRIES_AT_ONCE = 100
 
-export const unjudgedEntriesSql = `
+const unjudgedEntriesSql = `
   SELECT id, EXISTS (
     SELECT FROM state.seller_orders
     WHERE mode IN ('set_aside', 'unclear') AND seller_id = entry.seller_id

@@ -158,7 +158,7 @@ async function report(call: OfficeCall): Promise<LiveReport> {
 }
 
 /** Some of the ids that `goLive` lists, all sales to the buyers of a partner, or all that is unclear. */
-export type Chosen = { readonly ids: readonly string[] } | { readonly partner: string } | 'all'
+type Chosen = { readonly ids: readonly string[] } | { readonly partner: string } | 'all'
 
 /** It cannot be undone, except by an adjustment. PAYOUT_REFUSED for an id that cannot be decided. */
 export async function decideUnclear(

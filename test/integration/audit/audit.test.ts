@@ -101,6 +101,11 @@ describe('in the data of version 9', () => {
     expect([...differences.keys()].sort()).toEqual(expected.toSorted())
   })
 
+  it('an order that was paid at the mock must not count as real money [E9]', async () => {
+    const { differences } = await auditWithLedger("UPDATE seller_orders SET mode = 'live'")
+    expect([...differences.values()].map(({ kind }) => kind)).toEqual(['order-mode'])
+  })
+
   it('what was charged is explained term by term [E6]', async () => {
     const { differences, terms } = await auditWithLedger('')
     expect([...differences.keys()]).toEqual([])

@@ -195,6 +195,37 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
     expect([await audited(group), await audited(group, 8)]).toEqual([[], []])
   })
 
+  it('a sale to a partner has the mode of its hold, or waits for the operator [M22]', async () => {
+    const group = await open()
+    const { call } = officeOf(group)
+    const fields = { name: 'Mug', category: 3, keywords: [], condition: 'new', quantity: 9 }
+    await group.apply({ type: 'createItem', sellerId: 7, ...fields, price: 1_000 })
+    const lines = [{ itemId: '3-1', quantity: 1, ceiling: 1_000 }]
+    const hold = { type: 'holdUnits', month: '2023-11', lines, unitsMax: 9, followsOrders: true }
+    const terms = { commissionPpm: 0, holdMs: 0 }
+    for (const [partner, mode] of [['sud', 'test'], ['sud', 'live'], ['nord'], ['est']]) {
+      const trade = { partner, purchaseId: `p-${mode}`, evidence: '' }
+      const sold = { type: 'settleHold', outcome: 'sold', makesOrders: true, terms }
+      await group.apply({ ...hold, ...trade, mode }, { ...sold, ...trade })
+      if (mode === 'test')
+        await group.calls.shipOrder({
+          orderId: 1,
+          sellerId: 7,
+          lines: [],
+          carrier: '',
+          trackingNumber: '',
+        })
+    }
+    const { testTrades, unclear } = await goLive(call('live'))
+    expect(testTrades).toMatchObject([{ partner: 'sud', amount: { amount: -1_000 } }])
+    expect(unclear).toHaveLength(2)
+    expect((await decideUnclear(call('live'), { partner: 'nord' }, 'live')).unclear).toMatchObject([
+      { about: 'sold to a buyer of est' },
+    ])
+    await decideUnclear(call('live'), { partner: 'est' }, 'test')
+    expect(await group.totals()).toMatchObject({ goods: 2_000, pending: 2_000 })
+  })
+
   it('mock money that was taken out by hand is not taken twice [M22]', async () => {
     const group = await open()
     const { call, checkouts, paidBy } = officeOf(group)
