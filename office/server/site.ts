@@ -43,10 +43,10 @@ export function serveSite(app: Express, office: Office, known: Known): void {
       brand,
       otherServers,
       hasOperators,
-      hasRealMoney,
       shopUrl: config.siteUrls.buyer[0] ?? siteAt(config, config.buyerServers, request),
       deskUrl: config.siteUrls.seller[0] ?? siteAt(config, config.sellerServers, request),
       paymentProvider: config.paymentProvider,
+      hasRealMoney,
     }
     return { settings, otherOrigins: otherServers }
   })
