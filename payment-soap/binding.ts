@@ -12,10 +12,8 @@ const bindRequest = z.object({
   marketplace: z.string().regex(marketplacePattern),
   reached: z.array(z.object({ part: z.literal('customers'), progress })).max(1),
   settles: z.boolean().default(false),
-  /** With `settles`: its progress is at least this much afterwards. */
   skipTo: progress.default(0),
 })
-export type LedgerBind = z.output<typeof bindRequest>
 
 /** Its paths lie below that of the ledger. Each answers a POST of JSON. */
 export function bindingRoutes(payments: Payments): Router {

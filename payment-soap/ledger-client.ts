@@ -4,9 +4,9 @@ import { type Deadline, remainingMs } from '../common/deadline.ts'
 import { AppError, messageOf } from '../common/errors.ts'
 import type { ProcessConfig } from '../platform/config.ts'
 import { createHttpClient } from '../platform/http/client.ts'
-import type { LedgerBind } from './binding.ts'
 import { API_KEY_HEADER } from './client.ts'
 import { type paymentConfig, paymentTls } from './config.ts'
+import type { LedgerBind } from './payments.ts'
 
 export const ledgerPath = '/ledger'
 

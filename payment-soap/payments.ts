@@ -6,7 +6,6 @@ import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { type Binding, unbound } from '../common/binding.ts'
 import { AppError } from '../common/errors.ts'
-import type { LedgerBind } from './binding.ts'
 import {
   type AmountRequest,
   amountProblems,
@@ -46,6 +45,12 @@ export type PaymentsOptions = {
   readonly nowUnixMs: () => number
   /** Called once when the ledger cannot be written. The process must stop then. */
   readonly failed: (error: Error) => void
+}
+
+export type LedgerBind = Pick<Binding, 'marketplace' | 'reached'> & {
+  readonly settles: boolean
+  /** With `settles`: its progress is at least this much afterwards. */
+  readonly skipTo: number
 }
 
 type Lines = Ledger<LedgerRecord | BindingRecord>

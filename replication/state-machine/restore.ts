@@ -14,7 +14,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { isBug } from '../../platform/postgres/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { restartFeed } from '../feed/record.ts'
-import { bindingSinceVersion, markRestored } from '../parts/tables.ts'
+import { bindingSinceVersion, bindings, markRestored } from '../parts/tables.ts'
 import type { Application, Command, Restored } from './application.ts'
 import { gapSchema } from './gap.ts'
 import { migrationsAfter, upgradeSql } from './migrations.ts'
@@ -146,6 +146,9 @@ export async function applyRestore(
     await restartFeed(session, body.gap)
     return succeed({})
   }
+  const hasBindings = await isGroupAt(bindingSinceVersion, session)
+  // Servers may have bound the empty group, and a backup without a binding would leave that.
+  if (hasBindings) await session.execute(`DELETE FROM ${bindings.name}`, [], [bindings])
   const outcome = await fillEmpty(body, session, application)
   if (!outcome.ok) return outcome
   if (body.takenAtMs !== undefined) {
@@ -154,7 +157,7 @@ export async function applyRestore(
     await application.dateSetBack?.(session, { dateMs, byMs: 0 })
   }
   if (body.gap) await application.restored?.(session, { gap: body.gap, atMs: groupTimeMs })
-  if (await isGroupAt(bindingSinceVersion, session)) {
+  if (hasBindings) {
     await markRestored({ gap: body.gap ?? 0, atMs: groupTimeMs }, session)
   }
   await restartFeed(session, 1)
