@@ -4,6 +4,7 @@ import { useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
 import { shareUp } from '../kit/picture.tsx'
 import { owedOf, useBalance } from './money/summary.tsx'
+import { paymentMode } from '../kit/payment-mode.tsx'
 import { isLive, updates, seller, session } from './seller.ts'
 
 export function Overview() {
@@ -36,7 +37,7 @@ export function LiveBadge() {
   return (
     <span role="status">
       {isLive.value ? (
-        <Badge tone="good">Live</Badge>
+        <Badge tone="good">{paymentMode.value === 'test' ? 'Connected' : 'Live'}</Badge>
       ) : (
         <Badge tone="warning">Reconnecting …</Badge>
       )}
