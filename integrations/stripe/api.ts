@@ -6,8 +6,17 @@ import { AppError, messageOf } from '../../common/errors.ts'
 import { pagesFrom } from '../../common/pages.ts'
 import { inSpan } from '../../platform/observability/traces.ts'
 import type { StripeSettings } from './config.ts'
-import type { Lineage } from './lineage.ts'
 import { openTransport, sdkClientOf, type Transport } from './transport.ts'
+
+/** Tells a marketplace from others with the same settings. See lineage.ts. */
+export type Lineage = {
+  /** When its first account was made. A restore keeps it. */
+  readonly foundedAtMs: number
+  /** It grows with each restore. Zero: there was none, or only under 0.5.0 or earlier. */
+  readonly restoredAtMs: number
+  /** Under any release. */
+  readonly wasRestored: boolean
+}
 
 export type ReadLineage = (deadline?: Deadline) => Promise<Lineage | undefined>
 

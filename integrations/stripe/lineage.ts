@@ -4,17 +4,8 @@
  */
 import type Stripe from 'stripe'
 import { AppError } from '../../common/errors.ts'
-import { type Api, pageAfter } from './api.ts'
+import { type Api, type Lineage, pageAfter } from './api.ts'
 import { keys, type Marked, note, purchaseOf } from './metadata.ts'
-
-export type Lineage = {
-  /** When its first account was made. A restore keeps it. */
-  readonly foundedAtMs: number
-  /** It grows with each restore. Zero: there was none, or only under 0.5.0 or earlier. */
-  readonly restoredAtMs: number
-  /** Under any release. */
-  readonly wasRestored: boolean
-}
 
 /**
  * `own`: of this marketplace, or of one that it has replaced. `later`: of a restore that has

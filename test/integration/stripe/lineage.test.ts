@@ -1,7 +1,7 @@
 /** Several marketplaces with one key and one STRIPE_MARKETPLACE. */
 import { expect, it } from 'vitest'
 import { type Checkout, createStripeClient } from '../../../integrations/stripe/client.ts'
-import type { Lineage } from '../../../integrations/stripe/lineage.ts'
+import type { Lineage } from '../../../integrations/stripe/api.ts'
 import { openStripeRecords } from '../../../integrations/stripe/records.ts'
 import { readWebhook } from '../../../integrations/stripe/webhook.ts'
 import { openShop } from './shop.ts'
