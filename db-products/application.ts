@@ -15,7 +15,7 @@ import { productsFeed } from './feed.ts'
 import { restoreOrders } from './fulfilment/cancel.ts'
 import { setTestOrdersAside } from './fulfilment/going-live.ts'
 import { routeDueOrders } from './fulfilment/parts.ts'
-import { remindAnew, remindSellers } from './fulfilment/reminders.ts'
+import { postponeReminders, remindSellers } from './fulfilment/reminders.ts'
 import { restoreStores } from './fulfilment/restored.ts'
 import { markMoreItems } from './items/marking.ts'
 import { postponeWaits } from './ledger/payees.ts'
@@ -62,7 +62,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await postponeReleases(tables, byMs)
       await postponeWaits(tables, byMs)
       await postponePruning(tables, byMs)
-      await remindAnew(tables)
+      await postponeReminders(tables, byMs)
     },
     progressCounters,
     dateSetBack,

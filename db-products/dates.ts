@@ -5,7 +5,7 @@ import { mails } from '../replication/mail/rows.ts'
 import type { SetBack } from '../replication/state-machine/application.ts'
 import { counters, lastNumber } from '../replication/state-machine/counters.ts'
 import { type Redating, redating } from '../replication/state-machine/redate.ts'
-import { remindAnew } from './fulfilment/reminders.ts'
+import { advanceReminders } from './fulfilment/reminders.ts'
 import { items } from './items/tables.ts'
 import { nextRelease } from './ledger/orders.ts'
 import { latestRun } from './ledger/payouts.ts'
@@ -29,14 +29,14 @@ import { storeOrders, stores } from './stores/tables.ts'
 import { catalogues, tradedRefunds } from './trades/tables.ts'
 
 /** A trade keeps the month of its reservation, because the partner has booked it there, too. */
-const heldSql = `
-  UPDATE state.reservations AS held SET changed_at_ms = $1
-  WHERE held.state = 'held' AND changed_at_ms > $1
-    AND NOT EXISTS (SELECT FROM state.trades WHERE purchase_id = held.purchase_id)`
+const reservationsSql = `
+  UPDATE state.reservations AS own SET changed_at_ms = $1
+  WHERE changed_at_ms > $1
+    AND NOT EXISTS (SELECT FROM state.trades WHERE purchase_id = own.purchase_id)`
 
 const redatings: readonly Redating[] = [
   redating(items, { columns: ['created_at_ms'] }),
-  (tables, dateMs) => tables.execute(heldSql, [dateMs], [reservations]),
+  (tables, dateMs) => tables.execute(reservationsSql, [dateMs], [reservations]),
   redating(sales, { columns: ['sold_at_ms'] }),
   redating(sellerOrders, {
     columns: ['placed_at_ms', 'ready_at_ms', 'reminded_at_ms'],
@@ -90,7 +90,7 @@ export async function dateSetBack(tables: TableSession, { dateMs, byMs }: SetBac
   if ((await lastNumber(latestRun, tables)) > dateMs) {
     tables.put(counters, { name: latestRun, value: dateMs })
   }
-  await remindAnew(tables)
+  await advanceReminders(tables, dateMs)
 }
 
 /**

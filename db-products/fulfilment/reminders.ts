@@ -2,6 +2,7 @@
 import { patienceMs } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
+import { dateSinceVersion, readDate } from '../../replication/state-machine/date.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { bookChanges } from '../ledger/orders.ts'
 import { mailAbout } from '../orders/mails.ts'
@@ -76,7 +77,23 @@ async function remind(order: SellerOrderRow, nowMs: number, tables: TableSession
   await bookChanges(reminded, tables)
 }
 
-/** When group time jumps back, the next round must not wait for it. */
+/**
+ * Before the date jumps ahead by `byMs`. The clocks may be wrong, and would make every order look
+ * late, so the next round waits for an hour. In the log of an older group, it begins at once.
+ */
+export async function postponeReminders(tables: TableSession, byMs: number): Promise<void> {
+  if (!(await isGroupAt(dateSinceVersion, tables))) return await remindAnew(tables)
+  // A group takes a restore only while it has no counters.
+  if ((await lastNumber('store_order', tables)) === 0) return
+  tables.put(counters, { name: names.next, value: (await readDate(tables)) + byMs + ROUND_MS })
+}
+
+/** After the date was set back, the next round must not wait for the former one. */
+export async function advanceReminders(tables: TableSession, dateMs: number): Promise<void> {
+  if ((await lastNumber(names.next, tables)) > dateMs + ROUND_MS) await remindAnew(tables)
+}
+
+/** Lets the next round begin at once. */
 export async function remindAnew(tables: TableSession): Promise<void> {
   if ((await lastNumber(names.next, tables)) > 0) tables.remove(counters, { name: names.next })
 }

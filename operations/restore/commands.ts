@@ -45,8 +45,9 @@ export function fillCommand(
     rows: totals[`${group}.${name}`] ?? 0,
   }))
   const version = stateVersionOf(header, group)
+  const takenAtMs = Date.parse(header.takenAt)
   return {
     requestId: restoreId(header.id, randomUUID()),
-    body: { type: 'restore', backupId: header.id, version, gap, tables },
+    body: { type: 'restore', backupId: header.id, version, gap, takenAtMs, tables },
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Warns of what will go wrong unless somebody acts: damage, backups, certificates, disks, pictures.
- * deploy/monitoring/alerts.yml has the same rules.
+ * deploy/monitoring/alerts.yml has most of these rules, too.
  */
 import { groupBy } from '../../../common/group-by.ts'
 import { parseHostPort } from '../../../common/host-port.ts'

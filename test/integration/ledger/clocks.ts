@@ -82,6 +82,20 @@ export function clockTests(open: (options?: object) => Promise<Group>): void {
     },
   )
 
+  it('no seller is reminded of an order that only looked late', async () => {
+    const { sell, setClock, pass, client } = await open()
+    await sell()
+    const reminded = async () =>
+      (await client.query('SELECT FROM state.seller_orders WHERE reminded_at_ms > 0')).rowCount
+    await setClock(YEAR_MS)
+    await pass(20_000)
+    await setClock(-YEAR_MS)
+    await pass(20_000)
+    expect(await reminded()).toBe(0)
+    await pass(30 * DAY_MS, DAY_MS)
+    expect(await reminded()).toBe(1)
+  })
+
   it('a group of the latest release keeps its rows until its upgrade, and is right then', async () => {
     const group = await open({ version: 24 })
     await group.setClock(YEAR_MS)
