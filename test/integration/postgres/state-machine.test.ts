@@ -573,9 +573,11 @@ describe('replicas', () => {
     expect(await other.hash()).toEqual(before)
     expect(Object.keys(before)).toEqual([
       'accounts',
+      'binding',
       'changes',
       'clock',
       'feed',
+      'group_date',
       'group_time',
       'group_version',
       'results',

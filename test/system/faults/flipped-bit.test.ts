@@ -53,6 +53,12 @@ async function flipBits(relations: Readonly<Record<string, string>>): Promise<vo
   await cluster.start()
 }
 
+async function buy(): Promise<void> {
+  const [seller, buyer] = [await newSeller(cluster.report), await newBuyer(cluster.report)]
+  const { item } = await seller.createItem(lamp)
+  await buyer.buy(await buyer.addToCart(item.id, 1), goodCard)
+}
+
 /** Runs the commands that `status` names. */
 async function repair(name: string): Promise<void> {
   const { stdout } = await agora('status')
@@ -70,11 +76,7 @@ beforeAll(async () => {
     flags: '--customers 3 --products 3 --sellers 1 --buyers 1'.split(' '),
     environment: { BACKUP_DIR: store, BACKUP_KEY: setting },
   })
-  const seller = await newSeller(cluster.report)
-  const { item } = await seller.createItem(lamp)
-  await newBuyer(cluster.report).then(async (buyer) =>
-    buyer.buy(await buyer.addToCart(item.id, 1), goodCard),
-  )
+  await buy()
   for (const group of ['customers', 'products']) await differences(cluster, group)
 })
 afterAll(() => cluster?.remove())
@@ -97,13 +99,14 @@ it('backups come from the other members, and status names each damaged one and i
     expect(await differences(cluster, group)).toEqual([])
 })
 
-it('a damaged index is named, too, once a statement has met it', async () => {
+it('a replica whose damaged index fails a write is named, too, and repaired in the same way', async () => {
   await flipBits({ 'products-1': 'state.sales_pkey' })
-  await eventually(async () => {
-    await agora('compare')
-    expect(await notices()).toContain('products-1 is damaged')
-  })
-  await succeeds('audit')
+  await buy()
+  await eventually(async () => expect(await notices()).toContain('./agora wipe products-1'))
+  await succeeds('backup', '--now')
+  await succeeds('wipe', 'products-1')
+  await succeeds('members', 'products', 'replace', '1')
+  expect(await differences(cluster, 'products')).toEqual([])
 })
 
 it('a folder for backups that has lost its disk stays empty, until the disk is back or replaced', async () => {

@@ -32,7 +32,8 @@ it(
       'the date of products is ahead',
     )
 
-    await installation.expectUpgrade(() => installation.restart())
+    installation.bringThisVersion()
+    await installation.restart()
     await untilDatesAreAhead(sell, 0)
     await expectNoFutureDates(cluster)
     await installation.expectThisVersion()

@@ -48,6 +48,7 @@ export async function install(commit: string, options: ClusterOptions) {
     /** Its programs, which stay as they are. */
     release,
     expectBackupOfVersion,
+    bringThisVersion: (): void => bringThisVersion(installed.folder),
 
     async restart(...only: readonly string[]): Promise<void> {
       const words = ['restart', '--rolling', '--timeout', '600', ...only]
