@@ -2,8 +2,11 @@
 import { expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import type { Mode } from '../../../common/ledger/modes.ts'
+import { monthOf } from '../../../common/trades.ts'
 import { productsViews } from '../../../db-products/audit/views.ts'
 import { routeProducts } from '../../../db-products/groups/router.ts'
+import { answerPartner } from '../../../integrations/consortium/answer.ts'
+import { identityOf, signRequest } from '../../../integrations/consortium/signatures.ts'
 import { fetchBankFile } from '../../../office/work/money/bank-file.ts'
 import { decideUnclear, goLive } from '../../../office/work/money/going-live.ts'
 import { makeRun } from '../../../office/work/money/runs.ts'
@@ -224,6 +227,35 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
     ])
     await decideUnclear(call('live'), { partner: 'est' }, 'test')
     expect(await group.totals()).toMatchObject({ goods: 2_000, pending: 2_000 })
+  })
+
+  it('a live marketplace holds units only for a partner that is live, too [M23]', async () => {
+    const group = await open()
+    const fields = { name: 'Mug', category: 3, keywords: [], condition: 'new', quantity: 9 }
+    await group.apply({ type: 'createItem', sellerId: 7, ...fields, price: 1_000 })
+    const [self, sud] = [identityOf('nord', 'a secret'), identityOf('sud', 'another secret')]
+    const money = { currency: 'USD', currencyDecimals: 2 }
+    const home = {
+      ...money,
+      self,
+      paymentMode: 'live',
+      partners: [{ name: 'sud', publicKey: sud.publicKey, unitsMax: 9 }],
+      books: [{ write: (type: string, command: object) => group.apply({ type, ...command }) }],
+      clock: { nowMs: Date.now },
+    }
+    const lines = [{ itemId: '3-1', quantity: 1, ceiling: 1_000 }]
+    async function holdIn(mode: Mode, purchaseId: string): Promise<unknown> {
+      const nowMs = Date.now()
+      const hold = { ...money, month: monthOf(nowMs), lines, followsOrders: true, mode }
+      const target = `/consortium/v1/holds/${purchaseId}`
+      const given = { method: 'PUT', target, body: JSON.stringify(hold) }
+      const request = await signRequest(sud, given, { to: 'nord', nowMs })
+      return JSON.parse((await answerPartner(home as never, request, {} as never)).body)
+    }
+    expect(await holdIn('test', 'p1')).toEqual({ hasOtherMode: true })
+    expect(await holdIn('live', 'p2')).toMatchObject({ held: [{ quantity: 1 }], mode: 'live' })
+    const { rows } = await group.client.query('SELECT purchase_id, mode FROM state.trades')
+    expect(rows).toEqual([{ purchase_id: 'p2', mode: 'live' }])
   })
 
   it('mock money that was taken out by hand is not taken twice [M22]', async () => {
