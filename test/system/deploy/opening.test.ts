@@ -367,7 +367,7 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
     const isTold = () =>
       outside.mailbox.mails.some(({ parsed }) => parsed.text?.includes('sudo mount /srv/data'))
     await until(isTold, 'the operator hears of the mount', seldom)
-    expect(await on(third.host, 'ls /srv/data')).toBe('public.json\n')
+    expect(await on(third.host, 'ls /srv/data')).toBe('notices.json\npublic.json\n')
     expect(await outside.curl('https://shop.example/')).toMatch(/^HTTP\S+ 50[23]/)
 
     await on(third.host, 'sudo systemctl stop agora && sudo systemctl unmask srv-data.mount')
