@@ -1,8 +1,11 @@
 /** Webhooks are only hints: signed, but lost, repeated and reordered. */
 import { readFileSync } from 'node:fs'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { lineageIn } from '../../../buyer/purchase/lineage.ts'
 import { createStripeClient } from '../../../integrations/stripe/client.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import { usd } from '../../../operations/demo/people.ts'
+import { connectSteps } from '../../../operations/settle/steps.ts'
 import { eventually } from '../../../platform/until.ts'
 import { credentials, type SignedWebhook, settingsOf } from '../../stripe/account.ts'
 import { outcomeOf } from '../checkout/market.ts'
@@ -36,7 +39,11 @@ export function hintRules(market: () => StripeMarket): void {
   it('a signed one cancels the payment of a lost purchase, and others do nothing [Y14, Y16]', async () => {
     const { stripe } = market()
     const settings = settingsOf({ currency: 'USD', currencyDecimals: 2 })
-    const client = createStripeClient({ ...settings, apiUrl: stripe.url, timeoutMs: 60_000 })
+    const steps = connectSteps(existingCluster(market().directory.path))
+    onTestFinished(steps.close)
+    const readLineage = lineageIn(steps.customers)
+    const options = { ...settings, apiUrl: stripe.url, timeoutMs: 60_000, readLineage }
+    const client = createStripeClient(options)
     const urls = { successUrl: stripe.url, cancelUrl: stripe.url }
     const lost = { reference: 'pLost', amount: usd(900), description: 'Lamp', limitSeconds: 900 }
     const { checkoutId } = await client.openCheckout({ ...lost, ...urls }).finally(client.close)
