@@ -72,7 +72,7 @@ async function lastBackups({ directory }: TestCluster): Promise<unknown[]> {
 
 /** Without what a restore adds, drops or advances, and what soon expires. */
 const lasting = ({ rows, payments }: BackupContents) => {
-  const passing = /\.(results|attempts|counters|mails|mailed_before|picture_generation)$/
+  const passing = /\.(results|attempts|counters|binding|mails|mailed_before|picture_generation)$/
   const advanced = {
     version: null,
     position: null,
