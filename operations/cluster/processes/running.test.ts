@@ -98,6 +98,7 @@ describe.each(recorded)('a process of another cluster with an id recorded by $by
     writeSettingsRecord(directory, { ...settings, supervisorIdentity, processes: {}, pending: [] })
     const next = createServer().listen(firstPort, '127.0.0.1')
     const restarting = controlProcess(directory, 'restart', 'payment')
+    await until(() => !directory.isHeldDown('payment'))
     record(supervisor, { pid, identity: supervisor.identity })
     expect(await restarting).toBe(0)
     await new Promise((resolve) => next.close(resolve))
