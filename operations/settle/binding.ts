@@ -42,7 +42,8 @@ export async function requireSettleable(cluster: Cluster): Promise<boolean> {
     if (isGroup(part) && !isRestored && engines.customers === engines.products) {
       const lacking = nameOf(binding.isRestored ? 'customers' : part)
       throw new UsageError(
-        `Only some groups are restored, and not ${lacking}. Nothing was changed. Repeat the restore.`,
+        `Only some groups are restored, and not ${lacking}. Nothing was changed. Repeat ` +
+          './agora restore. For a copy, run ./agora after-restore on the machines of that group.',
       )
     }
     if (binding.isRestored) {

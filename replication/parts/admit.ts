@@ -3,8 +3,7 @@ import { type Binding, meets, unbound } from '../../common/binding.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError, messageOf } from '../../common/errors.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
-import { committedBinding } from './calls.ts'
-import { bindings, type ProgressCounters, theOne } from './tables.ts'
+import { bindings, committedBinding, type ProgressCounters, theOne } from './tables.ts'
 
 /** A copy of another member's state replaces the rows unseen, so they are read again this often. */
 const knownForMs = 1_000

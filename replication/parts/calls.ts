@@ -2,13 +2,13 @@
 import { z } from 'zod'
 import { type Binding, marketplacePattern, type Reached } from '../../common/binding.ts'
 import { type Outcome, succeed } from '../../common/errors.ts'
-import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { CommandDeclaration, QueryDeclaration } from '../replica/declarations.ts'
 import { integer } from '../replica/requests.ts'
 import {
   bindingSinceVersion,
   bindings,
+  committedBinding,
   type ProgressCounters,
   readBinding,
   theOne,
@@ -35,12 +35,6 @@ const message = (binding: Binding): BindingMessage => ({
   former: [...binding.former],
   reached: [...binding.reached],
 })
-
-export function committedBinding(names: ProgressCounters, source: ReadSource): Promise<Binding> {
-  return readBinding(names, {
-    get: async (table, key) => (await findRows(source, table, [key]))[0],
-  })
-}
 
 export function getBinding(
   names: ProgressCounters,

@@ -1,10 +1,17 @@
 /** The row in which a group stores its binding (common/binding.ts). No row: it is not bound. */
 import { hash } from 'node:crypto'
+import { assert } from '../../common/assert.ts'
 import { type Binding, type Reached, unbound } from '../../common/binding.ts'
-import { defineTable, jsonb, type TableSession } from '../../platform/postgres/tables/tables.ts'
+import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import {
+  defineTable,
+  jsonb,
+  type RowOf,
+  type TableSession,
+} from '../../platform/postgres/tables/tables.ts'
 import type { Restored } from '../state-machine/application.ts'
 import { counters } from '../state-machine/counters.ts'
-import { isGroupAt } from '../state-machine/state-tables.ts'
+import { groupVersionTable } from '../state-machine/state-tables.ts'
 
 export const bindingSinceVersion = 25
 
@@ -44,17 +51,44 @@ async function sumOf(names: ProgressCounters, rows: Rows): Promise<number> {
   return found.reduce((sum, row) => sum + (row?.value ?? 0), 0)
 }
 
-export async function readBinding(names: ProgressCounters, rows: Rows): Promise<Binding> {
-  // The counters come last. If a batch is applied meanwhile, the progress is too high, never too low.
-  const row = await rows.get(bindings, theOne)
-  const progress = (await sumOf(names, rows)) - (row?.by_time ?? 0)
-  if (row !== undefined) {
-    const { marketplace, former, is_restored: isRestored, reached } = row
-    return { marketplace, former, isRestored, progress, reached, awaitsUpgrade: false }
+type Stored = {
+  readonly row: RowOf<typeof bindings> | undefined
+  /** Of the counters of its progress. */
+  readonly sum: number
+  readonly groupVersion: number
+}
+
+function bindingOf({ row, sum, groupVersion }: Stored): Binding {
+  if (row === undefined) {
+    return { ...unbound, progress: sum, awaitsUpgrade: groupVersion === bindingSinceVersion - 1 }
   }
-  const isReleased = await isGroupAt(bindingSinceVersion - 1, rows)
-  const awaitsUpgrade = isReleased && !(await isGroupAt(bindingSinceVersion, rows))
-  return { ...unbound, progress, awaitsUpgrade }
+  const { marketplace, former, is_restored: isRestored, reached, by_time } = row
+  return { marketplace, former, isRestored, progress: sum - by_time, reached, awaitsUpgrade: false }
+}
+
+/** While a command is applied. */
+export async function readBinding(names: ProgressCounters, rows: Rows): Promise<Binding> {
+  return bindingOf({
+    row: await rows.get(bindings, theOne),
+    sum: await sumOf(names, rows),
+    groupVersion: (await rows.get(groupVersionTable, theOne))?.version ?? 1,
+  })
+}
+
+// One statement, because a sweep changes the counters and `by_time` together. A mix of two moments
+// would give a progress that the group never had, and the other parts would record it.
+const storedSql = `
+  SELECT (SELECT to_jsonb(stored) FROM state.binding AS stored) AS row,
+    (SELECT coalesce(sum(value), 0)::bigint FROM state.counters WHERE name = ANY ($1)) AS sum,
+    coalesce((SELECT version FROM state.group_version), 1) AS "groupVersion"`
+
+export async function committedBinding(
+  names: ProgressCounters,
+  { pool }: ReadSource,
+): Promise<Binding> {
+  const [stored] = await selectRows<Stored>(pool, 'binding', storedSql, [names])
+  assert(stored !== undefined, 'a statement without FROM has a row')
+  return bindingOf({ ...stored, row: stored.row ?? undefined })
 }
 
 /** Runs what time causes, so that the numbers which it draws add no progress. */
@@ -75,10 +109,12 @@ export async function withoutProgress<Result>(
 /** Gives a restored group a new id, so that it refuses the servers of the old one at once. */
 export async function markRestored({ gap, atMs }: Restored, tables: TableSession): Promise<void> {
   const before = await tables.get(bindings, theOne)
+  // Each machine of a copy may say that it is restored. An id that was never settled is no former one.
+  const settled = before === undefined || before.is_restored ? [] : [before.marketplace]
   tables.put(bindings, {
     ...theOne,
     marketplace: hash('sha256', `${before?.marketplace}/${gap}/${atMs}`).slice(0, 12),
-    former: before === undefined ? [] : [...before.former, before.marketplace],
+    former: [...(before?.former ?? []), ...settled],
     is_restored: true,
     reached: before?.reached ?? [],
     by_time: before?.by_time ?? 0,

@@ -82,7 +82,8 @@ export function compare([part, subject]: Named, [other, witness]: Named): Misfit
   })
   const older = misfit('older', `is an older copy: it lacks what ${nameOf(other)} has seen in it`)
   if (subject.marketplace === '') {
-    if (reached === undefined) return undefined
+    // Beside Stripe, the ledger has no payment that could be lost.
+    if (reached === undefined || (!isGroup(part) && reached === 0)) return undefined
     const isEmpty = subject.progress === 0 && !subject.awaitsUpgrade
     return isEmpty ? misfit('empty', `is empty, but ${nameOf(other)} knows a used one`) : older
   }

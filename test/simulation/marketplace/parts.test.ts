@@ -183,6 +183,22 @@ it('after a restore, running servers are refused at once, and new ones wait', as
   for (const name of names) expect(await market.call(name)).toMatch(/until that is settled/)
 })
 
+it('a copy that several machines call restored has one former id', async () => {
+  const customers = (await market.trade()).disk('customers')
+  const { marketplace } = await customers.read()
+  for (const atMs of [1, 2])
+    await customers.write((tables) => markRestored({ gap: 1, atMs }, tables))
+  expect(await customers.read()).toMatchObject({ former: [marketplace], isRestored: true })
+})
+
+it('an empty ledger may take the place of one that never had a payment', async () => {
+  await market.server().close()
+  market.disks.set('ledger', new Disk())
+  await market.trade()
+  market.disks.set('ledger', new Disk())
+  expect(await market.misfits()).toEqual({ ledger: 'empty' })
+})
+
 it('the data of the latest release is served during its upgrade, and bound after it', async () => {
   for (const name of names) await market.disk(name).work()
   await market.disk('products').atVersion(24)
