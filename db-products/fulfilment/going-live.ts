@@ -107,12 +107,13 @@ const listedOrdersSql = (mode: string): string => `
 const unreadOrdersSql = listedOrdersSql('mode IS NULL')
 const unclearOrdersSql = listedOrdersSql("mode = 'unclear'")
 
+/** Open payouts cannot be decided, so they come last. Of one run they come first: they stop its file. */
 const unclearEntriesSql = `
   SELECT entry.*, payout.state IS NOT DISTINCT FROM 'open' AS is_open
   FROM state.ledger AS entry LEFT JOIN state.payouts AS payout
     ON (payout.run_id, payout.seller_id) = (split_part(entry.reference, '-', 1), entry.seller_id)
   WHERE mode = 'unclear' AND ${HAS_MODE} AND starts_with(entry.reference, $1)
-  ORDER BY is_open, id LIMIT ${LISTED_MAX}`
+  ORDER BY is_open = ($1 = ''), id LIMIT ${LISTED_MAX}`
 
 type UnclearEntry = EntryRow & { readonly is_open: boolean }
 

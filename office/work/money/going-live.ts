@@ -7,7 +7,7 @@ import { type Mode, modeOfPayment } from '../../../common/ledger/modes.ts'
 import type { Money } from '../../../common/money.ts'
 import { partnerOfReservation } from '../../../common/trades.ts'
 import type { ProductGroup, UnsortedMoney__Output } from '../../../db-products/api.ts'
-import { hasLiveKey, isLive, paymentModeOf } from '../../../integrations/stripe/config.ts'
+import { hasLiveKey, isLive } from '../../../integrations/stripe/config.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
 import type { AccountNameBody } from '../../api/bodies.ts'
@@ -61,10 +61,15 @@ export async function goLive(call: OfficeCall): Promise<LiveReport> {
 /** Before a run, or its file. Only a demo pays test money out. PAYOUT_REFUSED. */
 export async function keepTestMoneyOut(call: OfficeCall): Promise<void> {
   const { config } = call.office
-  const inTestMode = `This marketplace is in test mode, so it pays nobody. ${guide}`
-  if (paymentModeOf(config) === 'test') throw refusal(inTestMode)
-  if (!config.isPublic && !hasLiveKey(config) && !(await readSums(call)).isLive) return
-  if (!(await sortMoney(call)) && config.isPublic) throw refusal(inTestMode)
+  // The groups decide, because this machine may lack the settings of the buyer servers.
+  const isReal = await sortMoney(call).catch(async (error: unknown) => {
+    const isDemo = !config.isPublic && !hasLiveKey(config)
+    // Until its groups are upgraded, no order can get a mode.
+    if (isDemo && error instanceof AppError && error.details.awaitsUpgrade) return false
+    throw error
+  })
+  if (isReal || !config.isPublic) return
+  throw refusal(`This marketplace is in test mode, so it pays nobody. ${guide}`)
 }
 
 /** A run from before going live may have test money. PAYOUT_REFUSED. */

@@ -34,7 +34,7 @@ export function totalsBody(call: OfficeCall, given: Amounts | null): TotalsBody 
 /** Nothing is payable in test mode, because no run is made then. */
 export async function readSums(call: OfficeCall): Promise<LedgerSums__Output> {
   const sums = await call.office.products.getLedgerSums({ context: {} }, call.withDeadline())
-  const isTest = paymentModeOf(call.office.config) === 'test'
+  const isTest = !sums.isLive && paymentModeOf(call.office.config) === 'test'
   return isTest ? { ...sums, payable: 0, payableSellers: 0 } : sums
 }
 
