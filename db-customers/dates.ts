@@ -7,6 +7,7 @@ import { accounts, attempts } from './accounts/tables.ts'
 import { claims } from './claims.ts'
 import { outbox } from './mail/tables.ts'
 import { actions, operators, operatorTotp, salesByHour } from './office/tables.ts'
+import { keepFoundingTime } from './purchases/lineage.ts'
 import { purchases } from './purchases/tables.ts'
 import { refunds } from './refunds/tables.ts'
 import { itemReports } from './reports/tables.ts'
@@ -56,6 +57,7 @@ const redatings: readonly Redating[] = [
 ]
 
 export async function dateSetBack(tables: TableSession, { dateMs, byMs }: SetBack): Promise<void> {
+  await keepFoundingTime(tables)
   if (byMs > 0) await postpone(tables, -byMs)
   for (const redate of redatings) await redate(tables, dateMs)
 }

@@ -6,7 +6,7 @@ import { declarersFor } from '../replication/replica/declarations.ts'
 import type { NameIndex } from './shops/name-index.ts'
 
 export type Context = {
-  /** Group time at this replica, Unix ms. */
+  /** Group time at this replica as a date (replication/state-machine/date.ts), Unix ms. */
   groupTimeMs(): number
   readonly shopNames: NameIndex
 }

@@ -34,10 +34,11 @@ const sinceBackupSql = [
 
 const endLinksSql = 'UPDATE state.emails SET revision = revision + $1'
 
-export async function restored(tables: TableSession, { gap, atMs }: Restored): Promise<void> {
+export async function restored(tables: TableSession, restore: Restored): Promise<void> {
+  const { gap, atMs } = restore
   await tables.execute(reviewsSql, [atMs + REVIEWS_WAIT_MS], [purchases])
   for (const name of numbers) await nextNumber(name, tables, gap)
-  await noteRestoreTime(atMs, tables)
+  await noteRestoreTime(restore, tables)
   if (!(await isGroupAt(13, tables))) return
   for (const sql of sinceBackupSql) await tables.execute(sql)
   await tables.execute(endLinksSql, [gap])

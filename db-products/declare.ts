@@ -12,7 +12,7 @@ export type Context = {
   /** Of all prices. The rows hold only amounts. */
   readonly currency: string
   readonly terms: SaleTerms
-  /** Group time at this replica, Unix ms. */
+  /** Group time at this replica as a date (replication/state-machine/date.ts), Unix ms. */
   groupTimeMs(): number
 }
 

@@ -2,16 +2,21 @@
 import { z } from 'zod'
 import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { Restored } from '../../replication/state-machine/application.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { query } from '../declare.ts'
 import type { Lineage__Output } from '../gen/index.ts'
 
 const restoreCounter = 'restored at'
+const foundingCounter = 'founded at'
 
 /** A count would repeat if one backup is restored twice. */
-export async function noteRestoreTime(atMs: number, tables: TableSession): Promise<void> {
-  if (!(await isGroupAt(25, tables))) return
+export async function noteRestoreTime(
+  { atMs, isCopy }: Restored,
+  tables: TableSession,
+): Promise<void> {
+  if (!isCopy && !(await isGroupAt(25, tables))) return
   const value = Math.max((await lastNumber(restoreCounter, tables)) + 1, atMs)
   tables.put(counters, { name: restoreCounter, value })
 }
@@ -21,9 +26,18 @@ const firstOf = (role: string): string =>
 const counter = (name: string): string =>
   `coalesce((SELECT value FROM state.counters WHERE name = '${name}'), 0)`
 
+const foundedSql = `
+  coalesce(nullif(${counter(foundingCounter)}, 0), least(${firstOf('seller')}, ${firstOf('buyer')}), 0)`
+
+/** Call it before accounts are dated again, because payments at Stripe carry this time. */
+export async function keepFoundingTime(tables: TableSession): Promise<void> {
+  const value = Number((await tables.select(`SELECT ${foundedSql} AS value`)).rows[0]?.value)
+  if (value > 0) tables.put(counters, { name: foundingCounter, value })
+}
+
 /** No command deletes the row of an account, so only a restore leaves a gap in their ids. */
 const lineageSql = `
-  SELECT coalesce(least(${firstOf('seller')}, ${firstOf('buyer')}), 0) AS "foundedAtMs",
+  SELECT ${foundedSql} AS "foundedAtMs",
     ${counter(restoreCounter)} AS "restoredAtMs",
     ${counter('seller')} > (SELECT count(*) FROM state.accounts WHERE role = 'seller')
       AS "wasRestored"`

@@ -10,7 +10,7 @@ import type { Rows } from '../declare.ts'
 /** Log entries from before this version record no mode. */
 export const modesSinceVersion = 25
 
-/** The group time of the first live sale, or of going live if that was earlier. */
+/** The time of the first live sale, or of going live if that was earlier. */
 export const liveSince = 'live since'
 /** 1 while a live group may have test orders that are not set aside. */
 export const testOrdersDue = 'test orders due'

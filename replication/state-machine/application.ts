@@ -79,6 +79,8 @@ export type Restored = {
   readonly gap: number
   /** Unix ms. Group time may not have caught up with it yet. */
   readonly atMs: number
+  /** Other tools have put the data back. No log of an earlier release has such an entry. */
+  readonly isCopy?: true
 }
 
 /** What an application is told when rows may be dated in the future. */

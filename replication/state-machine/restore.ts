@@ -140,7 +140,7 @@ export async function applyRestore(
 ): Promise<Outcome<unknown>> {
   if (body.type === 'storeRows') return succeed(body.rows)
   if (body.type === 'skipAhead') {
-    await application.restored?.(session, body)
+    await application.restored?.(session, { ...body, isCopy: true })
     await markRestored(body, session)
     // The epoch is that of the copy, which may have been restored before.
     await restartFeed(session, body.gap)
