@@ -60,10 +60,16 @@ afterAll(async () => {
   await Promise.all([cluster?.remove(), mailbox?.close()])
 })
 
-async function startMailing(): Promise<void> {
+async function startMailing(more = {}): Promise<void> {
   const { directory } = cluster
   const own = { CLUSTER_SECRET: directory.secret(), DATA_DIR: directory.path, ...mailbox.settings }
-  const env = { ...process.env, ...directory.recordedEnvironment(), ...environment, ...own }
+  const env = {
+    ...process.env,
+    ...directory.recordedEnvironment(),
+    ...environment,
+    ...own,
+    ...more,
+  }
   mailing = spawn(process.execPath, [assetPath('dist/buyer/server.js')], { env })
   mailing.stderr?.setEncoding('utf8').on('data', (text: string) => {
     logged += text
@@ -268,6 +274,32 @@ it('a mail outlasts a full quota and its sender, and keeps its Message-ID [Z2]',
   const copies = () => mailbox.mails.filter(({ messageId }) => messageId === first.messageId)
   await until(() => copies().length === 2, 'it is repeated')
   expect(copies()[1]?.parsed.date).toBe(first.parsed.date)
+})
+
+it('a public marketplace with the mock marks its emails as tests, and a demo does not [Z10]', async () => {
+  const subjectsFor = async (name: string, more = {}): Promise<string[]> => {
+    await stopMailing('SIGTERM')
+    await startMailing(more)
+    await order(name)
+    const mails = await Promise.all([ada, sam].map((to) => mailbox.waitFor(to, name)))
+    return mails.map(({ subject }) => subject)
+  }
+  for (const subject of await subjectsFor('Public lamp', { PUBLIC: 'yes' })) {
+    expect(subject).toMatch(/^\[Test\] /)
+  }
+  expect(String(await subjectsFor('Demo lamp'))).not.toContain('[Test]')
+})
+
+it('without a payment provider, a cart is filled but not bought [P21]', async () => {
+  await stopMailing('SIGTERM')
+  await startMailing({ PAYMENT_PROVIDER: 'none' })
+  const before = await buyer.listOrders({})
+  await expect(order('Closed lamp')).rejects.toMatchObject({ code: 'CHECKOUT_CLOSED' })
+  expect(await buyer.listOrders({})).toEqual(before)
+  await stopMailing('SIGTERM')
+  await startMailing()
+  expect(await buyer.buy(await buyer.cart(), goodCard)).toMatchObject({ state: 'completed' })
+  await Promise.all([ada, sam].map((to) => mailbox.waitFor(to, 'Closed lamp')))
 })
 
 it('a restore sends no mail that was due in the backup [Z4]', async () => {

@@ -3,6 +3,7 @@ import * as fs from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { newKey } from '../../../operations/backup/sealed/keys.ts'
 import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
+import { renewPlace } from '../../../operations/cluster/directory/place.ts'
 import { markPublic } from '../../../operations/cluster/directory/public-mark.ts'
 import { markRehearsal } from '../../../operations/cluster/directory/rehearsal.ts'
 import { markRestore } from '../../../operations/cluster/directory/unfinished-restore.ts'
@@ -40,6 +41,15 @@ function leaveData(): void {
 const saying = (code: number, text: string | RegExp) => ({
   code,
   stderr: typeof text === 'string' ? expect.stringContaining(text) : expect.stringMatching(text),
+})
+
+it('a copy of its data directory does not start [Y22]', async () => {
+  const agora = installed(stored.replace('.agora-live', 'copy'))
+  leaveData()
+  renewPlace(new ClusterDirectory(live()))
+  fs.cpSync(live(), at('copy'), { recursive: true })
+  const refusal = saying(2, /copied or moved here.*confirm-move.*after-restore.*rehearse/s)
+  expect(await agora('up')).toMatchObject(refusal)
 })
 
 describe('without its data', () => {
