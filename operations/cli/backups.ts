@@ -32,6 +32,7 @@ export function addBackupCommands(program: Command): void {
       'if a group has halted, or lost a majority of its disks: copy what is left',
     )
     .option('--fill-from <backup>', 'with --salvage: take from this file what has no survivor')
+    .option('--key <keyfile>', 'with --fill-from: the key file that opens that backup')
     .option('--json', 'with --salvage: print the report as JSON')
     .addHelpText(
       'after',
@@ -43,6 +44,9 @@ export function addBackupCommands(program: Command): void {
         throw new UsageError('Give either a new file, or --now for the store of automatic backups.')
       }
       if (flags.newDisk && !now) throw new UsageError('--new-disk needs --now.')
+      if (flags.key !== undefined && fillFrom === undefined) {
+        throw new UsageError('--key needs --fill-from.')
+      }
       if (!isSalvage && (json || fillFrom !== undefined)) {
         throw new UsageError(`${json ? '--json' : '--fill-from'} needs --salvage.`)
       }
@@ -56,7 +60,7 @@ export function addBackupCommands(program: Command): void {
             isNewDisk: flags.newDisk,
           })
         keepSecret(cluster.directory)
-        if (isSalvage) return salvage(cluster, file, { fillFrom, json })
+        if (isSalvage) return salvage(cluster, file, { fillFrom, keyFile: flags.key, json })
         return backup(await withPresentMembers(cluster), file, {
           isCopiedElsewhere: copiedElsewhere,
         })

@@ -5,6 +5,8 @@
  * majority and writes nothing to any log. The parts are of different moments. The restore settles
  * the purchases on which they disagree.
  */
+import { createReadStream } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { dateIn } from '../../../replication/replica/status.ts'
 import { type ReplicaGroup, replicaGroups } from '../../cluster/plan.ts'
@@ -19,6 +21,8 @@ import { type BackupWriter, stateVersionOf, type Totals } from '../../backup/fil
 import { secretMarkOf } from '../../backup/lost-time.ts'
 import { inBatches, PaymentLedger } from '../../backup/payments.ts'
 import { readBackup } from '../../backup/read.ts'
+import { isSealed, unseal } from '../../backup/sealed/archive.ts'
+import { readKeyFile } from '../../backup/sealed/keys.ts'
 import { type Contents, readContents } from '../restore.ts'
 import { fillAdvice, formatSalvage, type GroupReport, type LedgerReport } from './report.ts'
 import { type Survey, type Survivor, surveyGroup } from './survivors.ts'
@@ -26,10 +30,13 @@ import { type Survey, type Survivor, surveyGroup } from './survivors.ts'
 export type SalvageOptions = {
   /** The path of an earlier backup, for the parts of which nothing later is left. */
   readonly fillFrom: string | undefined
+  /** Opens that backup, if it is encrypted. */
+  readonly keyFile?: string | undefined
   readonly json: boolean
 }
 
-type Earlier = Contents & { readonly path: string }
+/** `plain` has the contents, and `path` is what the operator has named. */
+type Earlier = Contents & { readonly path: string; readonly plain: string }
 type Found = { readonly group: ReplicaGroup; readonly survey: Survey; readonly copy?: GroupCopy }
 type Part = { readonly rows: GroupRows; readonly report: GroupReport }
 
@@ -40,21 +47,32 @@ const clockMarginMs = 60_000
 export async function salvage(
   cluster: Cluster,
   path: string,
-  { fillFrom, json }: SalvageOptions,
+  { fillFrom, keyFile, json }: SalvageOptions,
 ): Promise<void> {
+  const opened = `${path}.${process.pid}.opened`
   const { result, totals } = await intoFile(path, async (writer) => {
-    const earlier = fillFrom === undefined ? undefined : await readEarlier(fillFrom)
+    const earlier =
+      fillFrom === undefined ? undefined : await readEarlier(fillFrom, keyFile, opened)
     const groups = await copyGroups(cluster, earlier, writer)
     // Last, so that it has the payment of every purchase in the groups.
     const { payments, ...ledger } = await readPayments(cluster, earlier)
     for await (const some of inBatches(payments)) await writer.write({ payments: some })
     return { file: path, groups, payments: ledger }
-  })
+  }).finally(() => rm(opened, { force: true }))
   printResult({ json }, result, formatSalvage(result, summaryOf(totals)))
 }
 
-async function readEarlier(path: string): Promise<Earlier> {
-  return { path, ...(await readContents(path)) }
+/** An encrypted backup is written to `opened` first. */
+async function readEarlier(
+  path: string,
+  keyFile: string | undefined,
+  opened: string,
+): Promise<Earlier> {
+  if (!(await isSealed(path))) return { path, plain: path, ...(await readContents(path)) }
+  if (keyFile === undefined) throw new UsageError(`${path} is encrypted. Add --key KEYFILE.`)
+  const key = await readKeyFile(keyFile)
+  await unseal({ name: path, chunks: createReadStream(path) }, key, opened)
+  return { path, plain: opened, ...(await readContents(opened)) }
 }
 
 async function copyGroups(
@@ -141,7 +159,7 @@ export function lacksRowsOf(totals: Totals, copy: Pick<GroupCopy, 'group' | 'cou
   )
 }
 
-function fillingOf(group: ReplicaGroup['name'], { path, header, totals }: Earlier) {
+function fillingOf(group: ReplicaGroup['name'], { path, plain, header, totals }: Earlier) {
   const tables = header.tables[group]
   if (tables === undefined) return undefined
   const rows: GroupRows = {
@@ -149,7 +167,7 @@ function fillingOf(group: ReplicaGroup['name'], { path, header, totals }: Earlie
     tables,
     stateVersion: stateVersionOf(header, group),
     async *rows() {
-      for await (const line of readBackup(path))
+      for await (const line of readBackup(plain))
         if ('rows' in line && line.group === group) yield line
     },
   }
