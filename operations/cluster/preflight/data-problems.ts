@@ -1,5 +1,6 @@
 /** Refuses a start that does not fit what the data was made with. */
-import { formatMember } from '../../../common/host-port.ts'
+import { formatMember, parseHostPort } from '../../../common/host-port.ts'
+import { processEnvironment } from '../../../platform/config.ts'
 import { rememberedCurrency } from '../../../platform/currency-config.ts'
 import {
   contradictions,
@@ -8,10 +9,28 @@ import {
 } from '../../../replication/replica/data-settings.ts'
 import type { Cluster } from '../cluster.ts'
 import { madeWith } from '../directory/made-with.ts'
+import { isRehearsal } from '../directory/rehearsal.ts'
 import { membersVariable, replicaGroups } from '../plan.ts'
 import { haltProblems } from '../secrets/halted.ts'
 
 const beginAnew = 'To delete all accounts, items and orders, and begin anew: ./agora down --purge'
+
+/** The proxy sends the public to these addresses, whatever listens there. */
+function rehearsalProblems({ config, directory }: Cluster): string[] {
+  if (!isRehearsal(directory)) return []
+  const { SELLER_SERVERS = '', BUYER_SERVERS = '' } = processEnvironment()
+  const real = `${SELLER_SERVERS},${BUYER_SERVERS}`
+    .split(',')
+    .map((one) => parseHostPort(one.trim())?.port)
+  const taken = [...config.sellerServers, ...config.buyerServers].find(({ port }) =>
+    real.includes(port),
+  )
+  if (taken === undefined) return []
+  return [
+    `${directory.path} is a rehearsal, and ${taken.port} is a port of the real marketplace, so people ` +
+      'would buy from the copy. Choose other ports, as with --base-port 20000.',
+  ]
+}
 
 /**
  * With another engine, a group would begin empty. New accounts would then get the ids of old ones,
@@ -32,6 +51,8 @@ export function engineProblems({ config, directory }: Cluster): string[] {
 /** Why this cluster must not use the data in its directory. */
 export function dataProblems(cluster: Cluster): string[] {
   const { config, directory } = cluster
+  const ofRehearsal = rehearsalProblems(cluster)
+  if (ofRehearsal.length > 0) return ofRehearsal
   const ofEngines = engineProblems(cluster)
   if (ofEngines.length > 0) return ofEngines
   const ofHalt = haltProblems(cluster)

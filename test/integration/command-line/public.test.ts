@@ -52,6 +52,14 @@ it('a copy of its data directory does not start [Y22]', async () => {
   expect(await agora('up')).toMatchObject(refusal)
 })
 
+it('a rehearsal does not take its ports [Y22]', async () => {
+  const agora = installed(`${stored}BUYER_SERVERS=127.0.0.1:${firstPort + 20}\n`)
+  leaveData()
+  markRehearsal(new ClusterDirectory(live()), {})
+  const refusal = saying(1, 'is a port of the real marketplace')
+  expect(await agora(`up --base-port ${firstPort}`)).toMatchObject(refusal)
+})
+
 describe('without its data', () => {
   const refusal = saying(2, /mount that disk.*agora restore.*Nothing was started/s)
 
