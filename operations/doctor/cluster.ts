@@ -17,6 +17,7 @@ import { groupsSetBack } from '../cluster/status/dates.ts'
 import { describeProcess } from '../cluster/status/format-status.ts'
 import { haltedGroups } from '../cluster/status/halts.ts'
 import { groupsWithoutMajority, salvageAdvice } from '../cluster/status/lost-majority.ts'
+import { withMisfits } from '../cluster/status/misfits.ts'
 import { otherGroups } from '../cluster/status/other-group.ts'
 import { type ProcessStatus, readStatus, statusExitCode } from '../cluster/status/status.ts'
 import { situationOf, warningsIn, withWarnings } from '../cluster/status/warnings.ts'
@@ -56,9 +57,11 @@ export async function checkCluster(
       error(group, found, advice),
     ),
     ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
-    ...warningsIn(withWarnings(status, situationOf(cluster)))
+    ...warningsIn(await withMisfits(withWarnings(status, situationOf(cluster)), cluster))
       .filter(({ kind }) => kind !== 'pictures' && kind !== 'payments')
-      .map(({ kind, found, advice }) => (kind === 'damage' ? error : warning)(kind, found, advice)),
+      .map(({ kind, found, advice }) =>
+        (kind === 'damage' || kind === 'parts' ? error : warning)(kind, found, advice),
+      ),
     ...(await checkConnections(await withPresentMembers(cluster), status)),
     ...checkClocks(status),
     ...groupsSetBack(status).map(({ group, groupTimeMs }) =>

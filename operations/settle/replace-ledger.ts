@@ -36,6 +36,7 @@ export function replaceLedger(cluster: Cluster, { yes }: { readonly yes: boolean
       if (misfit === undefined) {
         throw new UsageError('The ledger belongs to this marketplace, so nothing was changed.')
       }
+      await refuseChangedFile(ledger)
       say(`Found: ${misfit.found}.\n${consequence}`)
       await requireYes('Make it the ledger of this marketplace?', yes)
     }
@@ -65,6 +66,20 @@ async function boundCustomers(parts: Parts): Promise<Binding> {
   if (customers?.marketplace) return customers
   throw new UsageError(
     'The groups have no marketplace yet, so nothing was changed. Start its servers, or restore it.',
+  )
+}
+
+/** The service reads its file only when it starts. */
+async function refuseChangedFile(ledger: LedgerClient): Promise<void> {
+  const { path, isIntact } = await ledger.ask<{ path: string; isIntact: boolean }>(
+    'file',
+    {},
+    timeoutMs,
+  )
+  if (isIntact) return
+  throw new UsageError(
+    `${path} has changed since the payment service read it, and may be the right one. Nothing was ` +
+      'changed. Run ./agora restart payment',
   )
 }
 

@@ -139,8 +139,8 @@ function tagOf(status: GroupStatus): string {
 function notPinned(groupName: string, identity: string): string {
   return (
     `this replica is of another ${groupName} group than the one that this machine has pinned, so ` +
-    'the servers here do not call it. If it has lost its data, bring that back. After a ' +
-    `restore, run this on each machine: ./agora members ${groupName} adopt ${identity}`
+    'the servers here do not call it. If it has lost its data, bring that back. If it has ' +
+    `your data, run this on each machine: ./agora members ${groupName} adopt ${identity}`
   )
 }
 

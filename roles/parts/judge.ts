@@ -21,7 +21,9 @@ const advice = {
   group:
     'start the marketplace with the data that it had last. If that is lost, restore a backup, or ' +
     'salvage what is left: docs/operating/members.md#parts-that-do-not-belong-together',
-  ledger: 'put its file back. If that is lost, confirm another one: ./agora replace-ledger',
+  ledger:
+    'put its file back, and run ./agora restart payment. If that file is lost, confirm another ' +
+    'one: ./agora replace-ledger',
   unlisted: 'set PRODUCT_GROUPS and its replicas as on the other machines, and restart',
   unsettled: 'repeat ./agora restore if it was interrupted. Otherwise run ./agora settle',
 }

@@ -45,7 +45,7 @@ export async function listUnlessMissing(own: StoreOfMachine): Promise<StoredFile
   const refuse = (reason: string): never => {
     const message =
       `Cannot use ${store.place}: ${reason}. Mount its disk, and backups go on by themselves. ` +
-      'If you have put in a new disk: ./agora backup --now --new-disk'
+      'If you have put in a new disk, make that folder on it, and run ./agora backup --now --new-disk'
     throw new MissingDisk('UNAVAILABLE', { message })
   }
   const { path } = config.store

@@ -27,7 +27,12 @@ export async function allReady(
   }
   const isTTY = canRedraw(process.stderr)
   const timeoutMs = Math.max(0, waiting.timeoutMs - spentMs)
-  const groups = watchGroups(cluster, say, timeoutMs)
+  // A note takes the place of the line that counts.
+  const note = (text: string): void => {
+    if (isTTY) process.stderr.write('\r\u001b[K')
+    say(text)
+  }
+  const groups = watchGroups(cluster, note, timeoutMs)
   const crashes = watchCrashLoops(cluster, supervisor)
   const awaited = plans.filter((plan) => !heldDown.includes(plan))
   const others = new Set(awaited.filter(({ group }) => group !== 'payment'))

@@ -32,6 +32,7 @@ import type { Sites } from './sites.ts'
 import { keptBy, runUntilStopped } from './run.ts'
 import { SettingsKeeper } from './settings-keeper.ts'
 import { runningParts, runningSupervisor } from '../processes/running.ts'
+import { ledgerNote } from '../status/misfits.ts'
 import { nodeAdvice } from '../processes/runtime.ts'
 
 /** What `--json` and `--ready-file` print. */
@@ -120,6 +121,8 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       }
       if (options.json) process.stdout.write(`${JSON.stringify(report)}\n`)
       announce(report, cluster, { ...sites, tookMs: Date.now() - startedAtUnixMs })
+      const note = await ledgerNote(keeper.cluster)
+      if (note !== undefined) say(note)
       return true
     },
   })

@@ -21,7 +21,7 @@ export async function withMisfits(
   return processes.map((process) => {
     const { found, advice } = misfits.get(partOf(process)) ?? {}
     if (found === undefined || advice === undefined) return process
-    const warning: Warning = { kind: 'identity', found, advice }
+    const warning: Warning = { kind: 'parts', found, advice }
     return { ...process, warnings: [warning, ...(process.warnings ?? [])] }
   })
 }
@@ -33,4 +33,10 @@ export async function misfitNotes(cluster: Pick<Cluster, 'config'>): Promise<Map
     groups.map(([part, { found, advice }]) => [`${found}\n  → ${advice}`, part]),
   )
   return new Map([...parts].map(([note, part]) => [part, note]))
+}
+
+/** For `up`, whose servers are ready without the ledger. Undefined: it belongs to the groups. */
+export async function ledgerNote(cluster: Pick<Cluster, 'config'>): Promise<string | undefined> {
+  const misfit = (await misfitsOf(cluster)).get('ledger')
+  return misfit && `Nobody can pay, because ${misfit.found}.\n  → ${misfit.advice}`
 }

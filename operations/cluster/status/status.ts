@@ -30,6 +30,7 @@ export type Warning = {
     | 'damage'
     | 'disk'
     | 'identity'
+    | 'parts'
     | 'payments'
     | 'pictures'
     | 'settings'
@@ -179,6 +180,7 @@ export function statusExitCode(processes: readonly ProcessStatus[]): number {
   return processes.reduce((code, process) => {
     const { group, probe } = process
     const isWorking = isDatabaseGroup(group) ? writable.has(serviceOf(process)) : probe.ready
-    return isWorking ? code : code | exitBits[group]
+    const isRefused = process.warnings?.some(({ kind }) => kind === 'parts')
+    return isWorking && !isRefused ? code : code | exitBits[group]
   }, 0)
 }

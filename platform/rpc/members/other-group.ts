@@ -40,8 +40,8 @@ export function describeOtherGroup(
       `only another ${groupName} group answers: ${nameGroup(other)}. ` +
       `This machine calls only ${own}`,
     advice:
-      `start the members of ${own}. If they have lost their data, restore a backup. After a restore, ` +
-      `run this on each machine: ${command}`,
+      `start the members of ${own}. If the group that answers has your data, as after a restore ` +
+      `or when its disks are back, run this on each machine: ${command}`,
   }
 }
 

@@ -1,16 +1,16 @@
 /** No empty, foreign or older part takes the place of a used one, whatever a machine has forgotten. */
 import { execFileSync } from 'node:child_process'
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { newKey } from '../../../operations/backup/sealed/keys.ts'
 import { lamp } from '../../../operations/demo/people.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { eventually } from '../../../platform/until.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../../e2e/people.ts'
 
 const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
-const environment = { ARGON2_MEMORY_KIB: '1024' }
 const kept = folderForAll()
 const folders = ['customers-0', 'products-0', 'payment']
 
@@ -51,14 +51,23 @@ async function expectStatus(text: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  cluster = await startCluster({ flags, environment })
+  const { key, text } = await newKey()
+  writeFileSync(join(kept, 'key'), text)
+  mkdirSync(join(kept, 'store'))
+  const backups = { BACKUP_KEY: key.setting, BACKUP_DIR: join(kept, 'store') }
+  cluster = await startCluster({ flags, environment: { ARGON2_MEMORY_KIB: '1024', ...backups } })
   await trade()
   await cluster.stop()
   keep('foreign')
   for (const name of folders) putInPlace('empty', name)
   await cluster.start()
   await trade()
-  expect((await cluster.agoraMeanwhile(['backup', join(kept, 'backup.gz')])).status).toBe(0)
+  expect((await cluster.agoraMeanwhile(['backup', '--now'])).status).toBe(0)
+  const [newest = ''] = readdirSync(join(kept, 'store'))
+    .filter((name) => name.endsWith('.age'))
+    .sort()
+    .reverse()
+  copyFileSync(join(kept, 'store', newest), join(kept, 'backup.age'))
   await cluster.stop()
   keep('older')
   await cluster.start()
@@ -122,6 +131,10 @@ describe('the ledger', () => {
       else putInPlace(which, 'payment')
       await cluster.start()
       await expectStatus(found)
+      for (const command of ['status', 'doctor']) {
+        const { status, stdout } = await cluster.agoraMeanwhile([command])
+        expect([status > 0, stdout]).toEqual([true, expect.stringContaining('replace-ledger')])
+      }
       expect((await fetch(`${cluster.report.buyers[0]}/v1/items`)).status).toBe(200)
       expect((await cluster.agoraMeanwhile(['settle'])).status).toBe(7)
       expect((await cluster.agoraMeanwhile(['replace-ledger'])).status).toBe(2)
@@ -132,10 +145,13 @@ describe('the ledger', () => {
     },
   )
 
-  it('that was replaced does not come back', async () => {
+  it('that was replaced does not come back, and a file that is put back is not replaced', async () => {
     putInPlace('right', 'payment')
     await cluster.start()
-    await expectStatus(findings.older)
+    await eventually(() => expect(cluster.said()).toContain(findings.older))
+    copyFileSync(join(kept, 'older-payment', 'ledger.jsonl'), at('payment/ledger.jsonl'))
+    const { status, stderr } = await cluster.agoraMeanwhile(['replace-ledger', '--yes'])
+    expect([status, stderr]).toEqual([2, expect.stringContaining('./agora restart payment')])
     await cluster.stop()
   })
 })
@@ -145,8 +161,9 @@ it('a salvage fills the lost group from a backup, and no stranger gets a sellerâ
   for (const name of folders) putInPlace('right', name)
   await withWrong('empty', 'customers-0', async () => {
     await expectStatus(findings.empty)
-    const words = ['backup', '--salvage', rescue, '--fill-from', join(kept, 'backup.gz')]
-    const { status, stderr } = await cluster.agoraMeanwhile(words)
+    const words = ['backup', '--salvage', rescue, '--fill-from', join(kept, 'backup.age')]
+    expect((await cluster.agoraMeanwhile(words)).stderr).toContain('Add --key')
+    const { status, stderr } = await cluster.agoraMeanwhile([...words, '--key', join(kept, 'key')])
     expect(status, stderr).toBe(0)
   })
   for (const name of folders) putInPlace('empty', name)
