@@ -119,3 +119,9 @@ export async function stripe(scene: Scene, { account }: StandIn): Promise<void> 
   await agora('decide list')
   await agora('decide dispute', orderId, 'marketplace')
 }
+
+/** The operator's commands of `scene` have a live key. */
+export async function goLive({ agora }: Scene): Promise<void> {
+  await agora('go-live')
+  for (const mode of ['test', 'real']) await agora(`go-live ${mode}`, '--all')
+}

@@ -59,6 +59,7 @@ export async function operators({ agora, password }: Scene): Promise<void> {
   await agora('operators add', 'olga', ...password)
   await agora('operators list')
   await agora('operators password', 'olga', ...password)
+  await agora('operators allow-totp', 'olga')
   await agora('operators reset-totp', 'olga')
   await agora('operators remove', 'olga')
   await agora('mail resend', '--all')
