@@ -113,7 +113,7 @@ const unclearEntriesSql = `
   FROM state.ledger AS entry LEFT JOIN state.payouts AS payout
     ON (payout.run_id, payout.seller_id) = (split_part(entry.reference, '-', 1), entry.seller_id)
   WHERE mode = 'unclear' AND ${HAS_MODE} AND starts_with(entry.reference, $1)
-  ORDER BY is_open = ($1 = ''), id LIMIT ${LISTED_MAX}`
+  ORDER BY (payout.state IS NOT DISTINCT FROM 'open') = ($1 = ''), id LIMIT ${LISTED_MAX}`
 
 type UnclearEntry = EntryRow & { readonly is_open: boolean }
 
