@@ -57,7 +57,7 @@ const redatings: readonly Redating[] = [
 ]
 
 export async function dateSetBack(tables: TableSession, { dateMs, byMs }: SetBack): Promise<void> {
-  await keepFoundingTime(tables)
+  await keepFoundingTime(tables, dateMs)
   if (byMs > 0) await postpone(tables, -byMs)
   for (const redate of redatings) await redate(tables, dateMs)
 }

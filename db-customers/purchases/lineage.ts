@@ -30,9 +30,9 @@ const foundedSql = `
   coalesce(nullif(${counter(foundingCounter)}, 0), least(${firstOf('seller')}, ${firstOf('buyer')}), 0)`
 
 /** Call it before accounts are dated again, because payments at Stripe carry this time. */
-export async function keepFoundingTime(tables: TableSession): Promise<void> {
+export async function keepFoundingTime(tables: TableSession, dateMs: number): Promise<void> {
   const value = Number((await tables.select(`SELECT ${foundedSql} AS value`)).rows[0]?.value)
-  if (value > 0) tables.put(counters, { name: foundingCounter, value })
+  if (value > dateMs) tables.put(counters, { name: foundingCounter, value })
 }
 
 /** No command deletes the row of an account, so only a restore leaves a gap in their ids. */
