@@ -13,6 +13,7 @@ export async function withMisfits(
   cluster: Pick<Cluster, 'config'>,
 ): Promise<ProcessStatus[]> {
   const working = processes.filter(({ probe, replication }) => replication?.writable ?? probe.ready)
+  if (working.length === 0) return [...processes]
   // Waiting for the others would make `status` slow when it is needed most.
   const silent = [...replicaGroups(cluster.config).map(({ name }) => name), 'ledger'].filter(
     (part) => !working.some((process) => partOf(process) === part),
