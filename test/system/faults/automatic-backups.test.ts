@@ -2,7 +2,6 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import {
-  copyFileSync,
   createReadStream,
   mkdirSync,
   readdirSync,
@@ -163,7 +162,11 @@ describe('automatic backups', needs(program('weed')), () => {
     })
     const dataDir = temporaryFolder()
     for (const name of ['cluster.json', 'cluster-secret']) {
-      copyFileSync(join(cluster.directory.path, name), join(dataDir, name))
+      // With the first machine's path, the folder would be a copy, which takes no backups.
+      const text = readFileSync(join(cluster.directory.path, name), 'utf8')
+      writeFileSync(join(dataDir, name), text.replaceAll(cluster.directory.path, dataDir), {
+        mode: 0o600,
+      })
     }
     const listen = ['--listen', `127.0.0.1:${await freePort()}`]
     const office: ChildProcess = spawn(
