@@ -7,7 +7,7 @@ const marketplace = { CLUSTER_SECRET: 'a secret for this test only', MARKETPLACE
 const key = 'the-key-of-a-business'
 const refusal = 'PARTNER_KEYS is now called PORTAL_KEYS. Rename it.'
 
-it.each(['up', 'doctor', 'start-server-group portals', 'restart --rolling'])(
+it.each(['up', 'start-server-group portals', 'restart --rolling'])(
   '%s refuses it in .env, and in the environment',
   async (command) => {
     const program = configure(`CURRENCY=USD\nPARTNER_KEYS=${key}`)
@@ -20,3 +20,10 @@ it.each(['up', 'doctor', 'start-server-group portals', 'restart --rolling'])(
     expect(inFile.stderr + inShell.stderr).not.toContain(key)
   },
 )
+
+it('doctor names it, and goes on', async () => {
+  const program = configure(`CURRENCY=USD\nPARTNER_KEYS=${key}`)
+  const { code, stdout, stderr } = await agora('doctor', { program, environment: marketplace })
+  expect([code, stdout]).toEqual([1, expect.stringContaining(`line 2: ${refusal}`)])
+  expect(stdout + stderr).not.toContain(key)
+})
