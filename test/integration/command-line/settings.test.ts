@@ -167,6 +167,7 @@ describe('files from Windows', () => {
     expect(asked).toEqual([
       `POST /v1/sessions ${JSON.stringify({ username: 'zoe', password, stayLoggedIn: false })}`,
       `GET /v1/items?limit=20&keyword=${encodeURIComponent('Schühe')}`,
+      'GET /v1/marketplace',
       'GET /v1/cart',
       `POST /v1/purchases ${JSON.stringify({ card, cartVersion: cart.version })}`,
     ])

@@ -68,6 +68,7 @@ function answer(query: string[]): RequestListener {
         send(401, { code: 'UNAUTHENTICATED', detail: 'Log in first' })
       } else if (call.startsWith('GET /v1/items')) send(200, { items: manyItems, next: null })
       else if (call === 'GET /v1/me') send(200, account)
+      else if (call === 'GET /v1/marketplace') send(200, {})
       else if (call === 'GET /v1/cart') send(200, cart)
       else send(402, { code: 'PAYMENT_DECLINED', detail: 'It was declined.' })
     })
