@@ -73,6 +73,7 @@ function newMarket({ currency = 'KWD', currencyDecimals = 3 } = {}) {
     if (later) throw new AppError('PAYOUT_REFUSED', { details: { lastFetch: later } })
   }
   const productGroups = [0, 1].map((group) => ({
+    listUnsortedMoney: async () => ({ items: [] }),
     async noteFetch({ serial, lastFetch }: { serial: number; lastFetch: number }) {
       await market.beforeNote(group)
       refuseIfFetched(group, lastFetch, serial)

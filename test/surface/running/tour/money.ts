@@ -122,6 +122,6 @@ export async function stripe(scene: Scene, { account }: StandIn): Promise<void> 
 
 /** The operator's commands of `scene` have a live key. */
 export async function goLive({ agora }: Scene): Promise<void> {
-  await agora('go-live')
+  await agora('go-live now')
   for (const mode of ['test', 'real']) await agora(`go-live ${mode}`, '--all')
 }
