@@ -161,11 +161,14 @@ export async function startThree(
 ): Promise<ThreeReplicas> {
   const dataDir = await mkdtemp(join(tmpdir(), `agora-three-${name}-`))
   const three = new ThreeReplicas(name, dataDir, settings)
+  const starts = ids.map((id) => three.start(id))
   try {
-    await Promise.all(ids.map((id) => three.start(id)))
+    await Promise.all(starts)
     await three.serving()
     return three
   } catch (error) {
+    // One that is still starting would keep its port for the next test.
+    await Promise.allSettled(starts)
     await three.remove()
     throw error
   }
