@@ -264,7 +264,9 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
     checkouts.set((await earn(group, { price: 1_000 })).purchaseId, null)
     checkouts.set((await earn(group, { price: 4_000 })).purchaseId, 'cs_live_a')
     await group.calls.adjustBalance({ sellerId: 7, amount: -900, note: 'Mock money' })
-    await markPaid(group, (await makeRun(call('demo'))).run.id)
+    // As 0.5.0 has made it, without a look at the modes.
+    await group.calls.advanceRun({ runId: 'RUN0000001', groups: 1, minimum: 1 })
+    await markPaid(group, 'RUN0000001')
     checkouts.set((await earn(group, { price: 2_000 })).purchaseId, 'cs_live_b')
 
     expect(await paidBy('live')).toBe(0)
