@@ -89,3 +89,19 @@ it('a repair loses only the damaged payment, and keeps the damaged file', async 
   expect(after.references(0, 9)).toEqual(['p1', 'p3'])
   expect(after.binding().marketplace).toBe(ours)
 })
+
+it('no flipped bit in a bound ledger changes a payment unnoticed', async () => {
+  const before = await open()
+  await bind(before, ours)
+  for (const reference of ['p1', 'p2']) await charge(before, reference)
+  const whole = readFileSync(path)
+  const start = whole.indexOf('{"type":"charge"')
+  const unnoticed: number[] = []
+  for (let bit = 8 * start; bit < 8 * whole.indexOf('\n', start); bit += 1) {
+    const damaged = Buffer.from(whole)
+    damaged[bit >> 3] = whole.readUInt8(bit >> 3) ^ (1 << (bit & 7))
+    writeFileSync(path, damaged)
+    if (damageOf(path)?.payments !== 1) unnoticed.push(bit)
+  }
+  expect(unnoticed).toEqual([])
+})

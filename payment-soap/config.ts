@@ -1,4 +1,5 @@
 /** The variables of the payment service: for the service itself, and for servers that call it. */
+import { join } from 'node:path'
 import { type HostPort, hostOf } from '../common/host-port.ts'
 import { type Credentials, deriveKey } from '../platform/secrets/cluster-key.ts'
 import { credentialsOf, paymentName } from '../platform/secrets/cluster-secret.ts'
@@ -67,3 +68,5 @@ export function paymentAddress(paymentUrl: string): HostPort {
   const defaultPort = url.protocol === 'https:' ? 443 : 80
   return { host: hostOf(url), port: url.port === '' ? defaultPort : Number(url.port) }
 }
+
+export const ledgerFileIn = (dataDir: string): string => join(dataDir, 'payment', 'ledger.jsonl')

@@ -1,27 +1,15 @@
-/**
- * An append-only file of JSON lines. A record counts as written once it is on the disk. A line
- * `{"type":"version","version":2}` gives the version of all that follow. Before any, it is 1.
- */
+/** An append-only file of lines (ledger-lines.ts). A record counts once it is on the disk. */
 import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { AppError } from '../common/errors.ts'
-import { shallowJsonIn } from '../common/json.ts'
-import { refuseNewer } from '../common/newer-data.ts'
-import { fileLines } from '../platform/file-lines.ts'
 import { makePrivateFolder } from '../platform/private-folder.ts'
 import { RefusedFile } from '../platform/text-file.ts'
-
-/** Of the file and of its records (records.ts). */
-export const ledgerVersion = 3
-
-type VersionLine = { readonly type: 'version'; readonly version: number }
+import { isVersionLine, type Parsing, readLines, recordLine, versionLine } from './ledger-lines.ts'
 
 /** Records that wait for the disk. Further ones are refused. */
 const PENDING_MAX = 10_000
-/** A record has a few hundred bytes. But a power cut can turn all that waited into one line. */
-const LINE_MAX_BYTES = 16 * 2 ** 20
 
 type Waiting = {
   readonly line: string
@@ -78,14 +66,15 @@ export class Ledger<LineRecord> {
   }
 
   /**
-   * Resolves when the record is durable. Records are written in the order of the calls. `version` is
-   * the first that has such records, so the release before can open the file for as long as possible.
+   * Resolves when the record is durable. Records are written in the order of the calls. `version`
+   * is the first version that has such a record. The file moves to it only now, so that the previous
+   * release can still open it during a rolling upgrade.
    */
   append(record: LineRecord, version = 2): Promise<void> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure)
-    const raise: VersionLine[] = version > this.#version ? [{ type: 'version', version }] : []
+    const raise = version > this.#version ? versionLine(version) : ''
     this.#version = Math.max(version, this.#version)
-    const line = [...raise, record].map((one) => `${JSON.stringify(one)}\n`).join('')
+    const line = raise + recordLine(record, this.#version)
     this.#lastAppend = new Promise((resolve, reject) => {
       this.#pending.push({ line, resolve, reject })
       this.#writing ??= this.#writeAll()
@@ -163,12 +152,6 @@ export class Ledger<LineRecord> {
   }
 }
 
-type Parsing = {
-  readonly path: string
-  readonly size: number
-  readonly accepts: (record: unknown) => boolean
-}
-
 function parseLines<LineRecord>({ fd }: FileHandle, parsing: Parsing) {
   const records: LineRecord[] = []
   let version = 1
@@ -176,7 +159,7 @@ function parseLines<LineRecord>({ fd }: FileHandle, parsing: Parsing) {
   for (const { record, number, end, isSound } of readLines(fd, parsing)) {
     if (!isSound) {
       throw new RefusedFile(
-        `${parsing.path}, line ${number}: not a record. Put a whole copy of the file back, or go on ` +
+        `${parsing.path}, line ${number}: not a record, or a damaged one. Put a whole copy of the file back, or go on ` +
           'without that line: ./agora replace-ledger',
       )
     }
@@ -185,36 +168,6 @@ function parseLines<LineRecord>({ fd }: FileHandle, parsing: Parsing) {
     soundBytes = end
   }
   return { records, version, soundBytes }
-}
-
-type ReadLine = {
-  readonly text: string
-  readonly record: unknown
-  /** From 1 on. */
-  readonly number: number
-  /** The place of the next line, in bytes. */
-  readonly end: number
-  readonly isSound: boolean
-}
-
-/** Leaves out an incomplete last line. Throws NewerData or RefusedFile. */
-export function* readLines(fd: number, { path, size, accepts }: Parsing): Generator<ReadLine> {
-  let number = 0
-  for (const { text, end, isEnded } of fileLines(fd, { path, lineMaxBytes: LINE_MAX_BYTES })) {
-    number += 1
-    const record = shallowJsonIn(text)
-    // The last write was incomplete. Its blocks can reach the disk in any order, so the line may
-    // also have its end only.
-    if (!isEnded || (record === undefined && end === size)) return
-    if (isVersionLine(record)) refuseNewer(path, { found: record.version, known: ledgerVersion })
-    const isSound = isVersionLine(record) || (record !== undefined && accepts(record))
-    yield { text, record, number, end, isSound }
-  }
-}
-
-function isVersionLine(line: unknown): line is VersionLine {
-  const { type, version } = Object(line)
-  return type === 'version' && Number.isInteger(version)
 }
 
 /** Makes the name of a new file durable. */

@@ -1,11 +1,8 @@
 /** Saves what can still be read of a damaged ledger, for `./agora replace-ledger`. */
 import { closeSync, existsSync, linkSync, lchownSync, openSync, statSync } from 'node:fs'
-import { join } from 'node:path'
 import { writeFileAtomically } from '../platform/atomic-file.ts'
-import { readLines } from './ledger.ts'
+import { readLines } from './ledger-lines.ts'
 import { Contents } from './records.ts'
-
-export const ledgerFileIn = (dataDir: string): string => join(dataDir, 'payment', 'ledger.jsonl')
 
 export type Damage = {
   /** The numbers of the lines that are no records, or that depend on such a line. */

@@ -11,9 +11,8 @@ import { collectGarbageWhenQuiet } from '../platform/idle-garbage.ts'
 import { onShutdown } from '../platform/shutdown.ts'
 import { RefusedFile } from '../platform/text-file.ts'
 import { createPaymentApp } from './app.ts'
-import { paymentAddress, paymentConfig, paymentTls } from './config.ts'
+import { ledgerFileIn, paymentAddress, paymentConfig, paymentTls } from './config.ts'
 import { Payments } from './payments.ts'
-import { ledgerFileIn } from './repair.ts'
 
 /** How long to wait for requests at the end. The slow test card takes 3 s. */
 const GRACE_MS = 4_000

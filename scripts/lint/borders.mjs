@@ -110,7 +110,13 @@ export const mayImport = {
   'operations/cli': [...cluster, ...recovery],
   deploy: [...cluster, 'operations/doctor'],
 
-  'lab/bench': [...cluster, ...recovery, 'operations/demo', 'db-products/search'],
+  'lab/bench': [
+    ...cluster,
+    ...recovery,
+    'operations/demo',
+    'db-products/search',
+    'payment-soap/ledger-lines',
+  ],
   'lab/torture': [...marketplace, 'operations', 'deploy', 'lab/bench'],
   'lab/network': [...cluster, 'operations/demo', 'lab/bench', 'lab/torture/cluster'],
 

@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
+import { ledgerVersion, recordLine } from '../../payment-soap/ledger-lines.ts'
 import type { ClusterDirectory } from '../../operations/cluster/directory.ts'
 import { goodCard, lamp, usd } from '../../operations/demo/people.ts'
 import type { AuditReport } from '../../operations/audit/audit.ts'
@@ -107,7 +108,12 @@ export function auditRules(cluster: () => TestCluster): void {
 
   it('names a cent in the file of the ledger, before and after a restart [E1]', async () => {
     const path = join(cluster().report.dataDir, 'payment', 'ledger.jsonl')
-    writeFileSync(path, readFileSync(path, 'utf8').replace('"amount":7351', '"amount":7350'))
+    // With a checksum that fits, because the service would not start otherwise.
+    const forged = (line: string): string => {
+      const { crc: _, ...record } = JSON.parse(line)
+      return recordLine({ ...record, amount: 7350 }, ledgerVersion)
+    }
+    writeFileSync(path, readFileSync(path, 'utf8').replace(/^.*"amount":7351.*\n/m, forged))
     expect((await auditOf(cluster())).differences).toMatchObject([{ id: 'ledger-file ledger' }])
     kill(cluster(), 'payment')
     expect(await command(cluster(), 'audit')).toMatchObject({

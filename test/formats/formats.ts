@@ -9,7 +9,7 @@ import { manifestSchema, sealedVersion } from '../../operations/backup/sealed/ar
 import { directoryVersion } from '../../operations/cluster/directory.ts'
 import { customersCalls } from '../../db-customers/calls.ts'
 import * as products from '../../db-products/calls.ts'
-import { ledgerVersion } from '../../payment-soap/ledger.ts'
+import { ledgerVersion } from '../../payment-soap/ledger-lines.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { sessionFileVersion } from '../../platform/terminal/session-file.ts'
 import { feedSchemaSql } from '../../replication/feed/feed.ts'

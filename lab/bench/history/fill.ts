@@ -7,6 +7,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Command } from 'commander'
 import type { Client } from 'pg'
+import { ledgerFileIn } from '../../../payment-soap/config.ts'
+import { ledgerVersion, recordLine } from '../../../payment-soap/ledger-lines.ts'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import type { Cluster } from '../../../operations/cluster/cluster.ts'
 import { type DatabaseGroup, replicaGroups } from '../../../operations/cluster/plan.ts'
@@ -189,16 +191,17 @@ function itemsJson({ items }: Size, currency: string, hashes: ReadonlyMap<number
   return JSON.stringify(all)
 }
 
-/** The mock's ledger ends with the charge of the real purchase. */
+/** The last charge in the mock's ledger is that of the real purchase. */
 async function copyPayments({ directory }: Cluster, customers: Client): Promise<void> {
-  const path = join(directory.path, 'payment', 'ledger.jsonl')
-  const lines = readFileSync(path, 'utf8').trimEnd().split('\n')
-  const model = JSON.parse(lines.pop() ?? '')
+  const path = ledgerFileIn(directory.path)
+  const lines = readFileSync(path, 'utf8').split(/(?<=\n)/)
+  const last = lines.findLastIndex((line) => JSON.parse(line).type === 'charge')
+  const { crc: _, ...model } = JSON.parse(lines.splice(last, 1).join())
   const { rows: orders } = await customers.query('SELECT * FROM orders ORDER BY n')
   for (const order of orders) {
     const decision = { ...model.decision, authorizationId: order.authorization_id }
     const own = { reference: order.purchase_id, atMs: order.at_ms, decision }
-    lines.push(JSON.stringify({ ...model, ...own }))
+    lines.push(recordLine({ ...model, ...own }, ledgerVersion))
   }
-  writeFileSync(path, `${lines.join('\n')}\n`)
+  writeFileSync(path, lines.join(''))
 }
