@@ -15,7 +15,7 @@ import {
   type Position,
 } from '../replicated-log.ts'
 import type { AppliedResult, Application, Command, RequestContext } from './application.ts'
-import { dateOf, dateSinceVersion, nextDateBehindMs } from './date.ts'
+import { dateOf, dateSinceVersion, withDate } from './date.ts'
 import { type ClockBody, type GroupBody, isClockCommand, isGroupCommand } from './group-commands.ts'
 import {
   forgetTimeMs,
@@ -235,13 +235,16 @@ export class BatchApplier<Body extends { readonly type: string }> {
     const before = this.applied
     const { readings, correctionMs, ...next } = nextGroupTime(before.time, latest, memberCount)
     const hasDate = before.versions.group >= dateSinceVersion && next.time.unixMs > 0
-    const dateBehindMs = hasDate ? nextDateBehindMs(next.time, readings) : 0
-    const backMs = dateBehindMs - before.time.dateBehindMs
-    const time = backMs === 0 ? next.time : { ...next.time, dateBehindMs }
+    const time = hasDate ? withDate(before.time, next.time, readings) : next.time
+    const backMs = time.dateBehindMs - before.time.dateBehindMs
     this.applied = { ...before, time, readings }
     // All SQL comes before the puts, because it first writes the rows that were put.
     await this.#dateJumped(correctionMs - backMs)
-    if (backMs !== 0) this.#session.put(groupDateTable, { one: true, behind_ms: dateBehindMs })
+    if (time !== next.time) {
+      const { dateBehindMs: behind_ms, earlierGap } = time
+      const gap = { gap_ms: earlierGap?.ms ?? 0, gap_to_ms: earlierGap?.toMs ?? 0 }
+      this.#session.put(groupDateTable, { one: true, behind_ms, ...gap })
+    }
     if (time !== before.time) await this.#groupTimeMoved(before.time)
     for (const member of before.readings.keys()) {
       if (!readings.has(member)) this.#session.remove(clockTable, { member })

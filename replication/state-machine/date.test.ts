@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
-import { nextDateBehindMs } from './date.ts'
+import { nextDateBehindMs, withDate } from './date.ts'
 import { type GroupTime, noGroupTime } from './group-time.ts'
 
 const [nowMs, dayMs] = [1_700_000_000_000, 86_400_000]
@@ -23,6 +23,18 @@ it('the date follows a majority of the clocks back, and no fewer', () => {
 it('it also goes back if the machines have started with a wrong clock', () => {
   const afterOutage = { ...begun, gapFromMs: nowMs - dayMs - 90_000, gapToMs: nowMs }
   expect(behindMs(afterOutage, -dayMs)).toBe(dayMs)
+})
+
+it('later outages do not hide such a start, for a month', () => {
+  const outage = (time: GroupTime, afterMs: number): GroupTime => {
+    const gapFromMs = time.unixMs + afterMs
+    const next = { ...time, gapFromMs, gapToMs: gapFromMs + 90_000, unixMs: gapFromMs + 90_000 }
+    return withDate(time, next, new Map())
+  }
+  const startedAhead = { ...begun, gapFromMs: nowMs - dayMs, gapToMs: nowMs }
+  const restartedTwice = outage(outage(startedAhead, 600_000), 600_000)
+  expect(behindMs(restartedTwice, -dayMs)).toBe(dayMs)
+  expect(behindMs(outage(restartedTwice, 31 * dayMs), -dayMs)).toBe(0)
 })
 
 it('it does not follow clocks that go further back than group time has jumped, except for drift', () => {

@@ -15,6 +15,8 @@ export const dateSinceVersion = 25
 const setBackMinMs = 10_000
 /** What a clock without NTP may have gained by the time that somebody sets it. */
 const driftMaxMs = 5 * 60_000
+/** Not for ever, or one long outage would make every clock that is behind look right. */
+const gapCountsForMs = 30 * 86_400_000
 
 /** Unix ms. 0 while the group has no time. */
 export function dateOf({ unixMs, dateBehindMs }: GroupTime): number {
@@ -30,6 +32,15 @@ export async function readDate(tables: Pick<TableSession, 'get'>): Promise<numbe
 
 export const dateSql =
   '(SELECT unix_ms - coalesce((SELECT behind_ms FROM state.group_date), 0) FROM state.group_time)'
+
+/** Adds the date to `next`. Returns `next` itself if there is nothing to store. */
+export function withDate(before: GroupTime, next: GroupTime, readings: Readings): GroupTime {
+  const earlierGap = longestGap(before, next.unixMs)
+  const isAfterGap = next.gapToMs !== before.gapToMs && earlierGap.ms > 0
+  const time = isAfterGap ? { ...next, earlierGap } : next
+  const dateBehindMs = nextDateBehindMs(time, readings)
+  return dateBehindMs === time.dateBehindMs ? time : { ...time, dateBehindMs }
+}
 
 /**
  * How far the date is behind group time after these readings. It takes a majority of the clocks to
@@ -49,8 +60,20 @@ export function nextDateBehindMs(time: GroupTime, readings: Readings): number {
 }
 
 /** Clocks that are set forward cause a correction, and those that start ahead cause a gap. */
-function jumpedMs({ correctedMs, gapFromMs, gapToMs, dateBehindMs }: GroupTime): number {
+function jumpedMs(time: GroupTime): number {
+  return Math.max(time.correctedMs, longestGap(time, time.unixMs).ms, time.dateBehindMs)
+}
+
+/**
+ * Of the latest gap and the recent ones before it. Somebody who sees wrong dates may restart the
+ * machine before she sets its clock, and that outage must not hide the jump.
+ */
+function longestGap(
+  { gapFromMs, gapToMs, earlierGap }: GroupTime,
+  nowMs: number,
+): NonNullable<GroupTime['earlierGap']> {
   // The first gap is the group's beginning.
-  const gapMs = gapFromMs === 0 ? 0 : gapToMs - gapFromMs
-  return Math.max(correctedMs, gapMs, dateBehindMs)
+  const latest = { ms: gapFromMs === 0 ? 0 : gapToMs - gapFromMs, toMs: gapToMs }
+  const isRecent = earlierGap !== undefined && nowMs - earlierGap.toMs <= gapCountsForMs
+  return isRecent && earlierGap.ms > latest.ms ? earlierGap : latest
 }

@@ -32,6 +32,8 @@ export type GroupTime = {
   readonly correctedMs: number
   /** How far the date is behind. */
   readonly dateBehindMs: number
+  /** The longest of the recent gaps before the latest, and when it has ended (date.ts). */
+  readonly earlierGap?: { readonly ms: number; readonly toMs: number } | undefined
 }
 
 export const noGroupTime: GroupTime = {

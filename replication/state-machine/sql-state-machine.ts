@@ -169,10 +169,10 @@ export async function readApplied(client: Client): Promise<Applied> {
     client.query(readPositionSql),
     client.query<ClockRow>('SELECT * FROM state.clock'),
     client.query('SELECT * FROM state.group_time'),
-    client.query('SELECT behind_ms FROM state.group_date'),
+    client.query('SELECT * FROM state.group_date'),
     client.query('SELECT version FROM state.group_version'),
   ])
-  const now = time.rows[0]
+  const [now, dated] = [time.rows[0], date.rows[0]]
   return {
     position: positionFrom(position.rows[0]),
     time: now
@@ -181,7 +181,8 @@ export async function readApplied(client: Client): Promise<Applied> {
           gapFromMs: now.gap_from_ms,
           gapToMs: now.gap_to_ms,
           correctedMs: now.corrected_ms,
-          dateBehindMs: date.rows[0]?.behind_ms ?? 0,
+          dateBehindMs: dated?.behind_ms ?? 0,
+          ...(dated?.gap_ms > 0 && { earlierGap: { ms: dated.gap_ms, toMs: dated.gap_to_ms } }),
         }
       : noGroupTime,
     readings: new Map(

@@ -1,7 +1,7 @@
 /**
  * The tables that every replica has besides its application's. Schema `state` is the same on all
- * replicas: results of requests, clocks, group time, date, version. Schema `replica` is this one's own:
- * the position.
+ * replicas: results of requests, clocks, group time, date, version. Schema `replica` is this one's
+ * own: the position.
  */
 import {
   defineTable,
@@ -41,7 +41,9 @@ export const stateSchemaSql = `
   ) WITH (fillfactor = 10);
   CREATE TABLE IF NOT EXISTS state.group_date (
     one       boolean PRIMARY KEY CHECK (one),
-    behind_ms bigint NOT NULL
+    behind_ms bigint NOT NULL,
+    gap_ms    bigint NOT NULL,
+    gap_to_ms bigint NOT NULL
   );
   CREATE TABLE IF NOT EXISTS state.group_version (
     one     boolean PRIMARY KEY CHECK (one),
@@ -104,11 +106,11 @@ export const groupTimeTable = defineTable({
   },
 })
 
-/** How far the date is behind group time (date.ts). No row: not at all. */
+/** `dateBehindMs` and `earlierGap` of GroupTime. No row: there is neither. */
 export const groupDateTable = defineTable({
   name: 'state.group_date',
   key: ['one'],
-  columns: { one: 'boolean', behind_ms: 'bigint' },
+  columns: { one: 'boolean', behind_ms: 'bigint', gap_ms: 'bigint', gap_to_ms: 'bigint' },
 })
 
 /** In which version the group writes commands (versions.ts). No row: version 1. */

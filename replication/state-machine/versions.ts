@@ -21,7 +21,7 @@ export const stateVersion = 25
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = '9db8826a40e0fc76'
+export const stateShape = '09a2a481892ab3f7'
 
 /** The versions that releases have had, oldest first. */
 export const releasedVersions = [1, 9, 14, 20, 24] as const
