@@ -19,6 +19,7 @@ import type { GroupBody } from '../state-machine/group-commands.ts'
 import type { DatabaseWatch } from './watch/database-watch.ts'
 import type { LastBarrier } from './last-barrier.ts'
 import type { ReplicaPlan, ReplicaStateMachine } from './plan.ts'
+import type { RestoredCopy } from './restored-copy.ts'
 
 export type Engine<Body extends { readonly type: string }> = {
   readonly log: ReplicatedLog<Command<Body | GroupBody>, AppliedResult>
@@ -28,6 +29,8 @@ export type Engine<Body extends { readonly type: string }> = {
   readonly metrics: Metrics
   /** Of the database, if it is on this machine. */
   readonly directory?: string | undefined
+  /** If its data was put back from a copy. */
+  readonly restoredCopy?: RestoredCopy | undefined
   /** What the status shows besides that of the log. */
   status(): Partial<GroupStatus> & { readonly checkPass?: PassStatus; readonly damage?: string }
   /** Undefined also if the protocol has no leaders. */

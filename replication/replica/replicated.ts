@@ -21,6 +21,7 @@ import type { DriverHooks } from '../driver/options.ts'
 import { pollClock, systemClock } from '../driver/timers.ts'
 import { nameOf } from '../halt/halt.ts'
 import { openHalting } from '../halt/open.ts'
+import { committedBinding } from '../parts/tables.ts'
 import { linkOver } from '../recording/link.ts'
 import { Recorder } from '../recording/recorder.ts'
 import { recordingsService } from '../recording/service.ts'
@@ -40,6 +41,7 @@ import { explainFailure, howToReplace } from './failures.ts'
 import { DataIdentity } from './identity.ts'
 import { createReplicaMetrics } from './watch/metrics.ts'
 import { groupNameOf, replicaName } from './plan.ts'
+import { findRestoredCopy } from './restored-copy.ts'
 
 /** What both steps need. */
 type Start<Body extends { readonly type: string }, M> = EngineOptions<Body, M> & {
@@ -63,7 +65,12 @@ export async function openReplicated<Body extends { readonly type: string }, M>(
   const onFailed = (error: unknown): void => void explain(error).then(onFatal, () => onFatal(error))
   try {
     opened = await open({ ...options, check, onFailed })
-    return { ...(await drive(opened)), explain }
+    const { reads } = opened.database
+    const restoredCopy = await findRestoredCopy(
+      { dataDir: plan.config.dataDir, groupName: groupNameOf(plan) },
+      async () => (await committedBinding([], reads)).marketplace,
+    )
+    return { ...(await drive(opened)), restoredCopy, explain }
   } catch (error) {
     throw await explain(error)
   }

@@ -43,31 +43,59 @@ function readNote(path: string): z.output<typeof noteShape> | undefined {
   return data
 }
 
-type Log<Body extends { readonly type: string }> = ReplicatedLog<Command<Body>, AppliedResult>
+/** A note that waits to be carried out. */
+export type RestoredCopy = z.output<typeof noteShape> & {
+  readonly path: string
+  /** Whether another machine's note has been carried out since this copy was made. */
+  isOvertaken(): Promise<boolean>
+}
+
+/**
+ * Call it before the replica catches up with its group, while `marketplace` still reads the copy's
+ * id. Throws NewerData or RefusedFile.
+ */
+export async function findRestoredCopy(
+  place: Place,
+  marketplace: () => Promise<string>,
+): Promise<RestoredCopy | undefined> {
+  const path = notePath(place)
+  const note = readNote(path)
+  if (note === undefined) return undefined
+  const ofCopy = await marketplace()
+  return { ...note, path, isOvertaken: async () => (await marketplace()) !== ofCopy }
+}
+
+type Log<Body extends { readonly type: string }> = Pick<
+  ReplicatedLog<Command<Body>, AppliedResult>,
+  'submit' | 'barrier' | 'status'
+>
 
 /**
  * The log for this replica's clock, which submits nothing until the note is carried out. Replicas
- * that share a note use one request id, so it has one effect. Throws NewerData or RefusedFile.
+ * that share a note use one request id, so it has one effect. A machine that starts late only drops
+ * its note, because the marketplace may be selling again.
  */
 export function skippingAheadFirst<Body extends { readonly type: string }>(
   log: Log<Body>,
-  { groupTimeMs, ...place }: Place & { groupTimeMs(): number },
-): Pick<Log<Body>, 'submit' | 'barrier' | 'status'> {
-  const path = notePath(place)
-  let note = readNote(path)
-  const skipAhead = async (id: string, given: number | undefined, deadline: Deadline) => {
+  copy: RestoredCopy | undefined,
+  groupTimeMs: () => number,
+): Log<Body> {
+  let waiting = copy
+  const skipAhead = async (note: RestoredCopy, deadline: Deadline): Promise<void> => {
     await log.barrier(deadline)
-    const atMs = Date.now()
-    const gap = given ?? gapAfter(atMs - groupTimeMs()) ?? gapRule.base
-    const command = skipAheadCommand<Body>(id, { gap, atMs }, groupTimeMs())
-    const { outcome } = await log.submit(command, deadline)
-    assert(outcome.ok, 'skipping ahead is never refused')
-    rmSync(path, { force: true })
+    if (!(await note.isOvertaken())) {
+      const atMs = Date.now()
+      const gap = note.gap ?? gapAfter(atMs - groupTimeMs()) ?? gapRule.base
+      const command = skipAheadCommand<Body>(note.id, { gap, atMs }, groupTimeMs())
+      const { outcome } = await log.submit(command, deadline)
+      assert(outcome.ok, 'skipping ahead is never refused')
+    }
+    rmSync(note.path, { force: true })
   }
   return {
     async submit(command, deadline) {
-      if (note !== undefined) await skipAhead(note.id, note.gap, deadline)
-      note = undefined
+      if (waiting !== undefined) await skipAhead(waiting, deadline)
+      waiting = undefined
       return await log.submit(command, deadline)
     },
     barrier: (deadline) => log.barrier(deadline),

@@ -181,7 +181,7 @@ async function serve<Body extends { readonly type: string }, M>(
 /** Starts everything that runs from time to time, and tells clients when this replica is ready. */
 function watch<Body extends { readonly type: string }, M>(
   { plan, stops, logger, clockIntervalMs = 5_000 }: Start<Body, M>,
-  { log: ordered, stateMachine, databaseWatch }: Engine<Body>,
+  { log: ordered, stateMachine, databaseWatch, restoredCopy }: Engine<Body>,
   { server, time, log, upkeep }: Served,
 ): Replica {
   const groupTime = () => stateMachine.groupTime()
@@ -196,11 +196,7 @@ function watch<Body extends { readonly type: string }, M>(
     logger,
   })
   const groupClock = startGroupClock({
-    log: skippingAheadFirst(ordered, {
-      dataDir: plan.config.dataDir,
-      groupName: groupNameOf(plan),
-      groupTimeMs: () => groupTime().unixMs,
-    }),
+    log: skippingAheadFirst(ordered, restoredCopy, () => groupTime().unixMs),
     self: plan.self.id,
     clock: pollClock,
     intervalMs: clockIntervalMs,
