@@ -235,6 +235,9 @@ export const defaultShape: ClusterShape = {
   basePort: 5000,
 }
 
+/** Each group survives the end of one process, and all of it fits a small machine. */
+export const shapeOfInit = { customers: 3, products: 3, sellers: 2, buyers: 2 } as const
+
 /**
  * Browsers and fetch() refuse to connect to these ports, which once belonged to other protocols
  * (https://fetch.spec.whatwg.org/#port-blocking). Those below 1024 are left out.

@@ -5,7 +5,7 @@ import { ConfigReader } from '../../platform/config-reader.ts'
 import { formatAssignment } from '../../platform/settings/assignments.ts'
 import { expandHome } from '../../platform/settings/env-file.ts'
 import { clusterConfig } from '../cluster/config.ts'
-import { localAddresses } from '../cluster/plan.ts'
+import { localAddresses, shapeOfInit } from '../cluster/plan.ts'
 import { isHostName } from './files.ts'
 import { type Answers, hasBucket, hasStripe, hostIn } from './questions.ts'
 
@@ -24,9 +24,6 @@ export type Unasked = {
 
 export type Settings = Readonly<Record<string, string>>
 
-/** Each group survives the end of one process, and all of it fits a small machine. */
-const shape = { customers: 3, products: 3, sellers: 2, buyers: 2 }
-
 function paymentSettings(answers: Answers, { stripeApiUrl }: Unasked): Settings {
   if (!hasStripe(answers))
     return { PAYMENT_PROVIDER: answers.payments === 'test' ? 'mock' : 'none' }
@@ -42,7 +39,7 @@ function paymentSettings(answers: Answers, { stripeApiUrl }: Unasked): Settings 
 /** By the comment above them. */
 function sections(answers: Answers, unasked: Unasked): Record<string, Settings> {
   const { smtpUrl = '', mailFrom = '', operatorEmail = '', backups = '' } = answers
-  const { PRODUCT_GROUPS: _, ...addresses } = localAddresses({ ...shape, ...unasked })
+  const { PRODUCT_GROUPS: _, ...addresses } = localAddresses({ ...shapeOfInit, ...unasked })
   const bucket = {
     BACKUP_S3_URL: backups,
     BACKUP_S3_REGION: answers.backupRegion ?? '',

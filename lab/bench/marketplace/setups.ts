@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { Option } from 'commander'
+import { shapeOfInit } from '../../../operations/cluster/plan.ts'
 import { processEnvironment } from '../../../platform/config.ts'
 import { positive } from '../command-line.ts'
 import { type Setup, thisBuild } from './cluster.ts'
@@ -13,6 +14,7 @@ export const besideHelp = `
 --beside takes:
   FOLDER        another checkout of Agora, such as one of the latest release
   FOLDER,NODE   the same, run by this program of Node.js: .,/usr/bin/node
+  init          this build with as many processes as ./agora init sets up
   items=N       this build with N generated items
   postgres      this build on the PostgreSQL of DATABASE_URL, without replicas`
 
@@ -35,6 +37,9 @@ function differenceOf(name: string): Partial<Setup> {
   if (name === 'postgres') {
     if (processEnvironment().DATABASE_URL) return { settings: postgres }
     throw new Error('--beside postgres needs DATABASE_URL. See docs/operating/own-postgresql.md.')
+  }
+  if (name === 'init') {
+    return { flags: Object.entries(shapeOfInit).map(([kind, count]) => `--${kind}=${count}`) }
   }
   if (name.startsWith('items=')) return { items: positive(name.slice('items='.length)) }
   const [folder = '', node = process.execPath] = name.split(',').map((path) => resolve(path))
