@@ -107,7 +107,10 @@ const listedOrdersSql = (mode: string): string => `
 const unreadOrdersSql = listedOrdersSql('mode IS NULL')
 const unclearOrdersSql = listedOrdersSql("mode = 'unclear'")
 
-/** Open payouts cannot be decided, so they come last. Of one run they come first: they stop its file. */
+/**
+ * In the whole list, open payouts come last, because the operator cannot decide them yet. In the
+ * list of one run they come first, because a single one holds back its bank file.
+ */
 const unclearEntriesSql = `
   SELECT entry.*, payout.state IS NOT DISTINCT FROM 'open' AS is_open
   FROM state.ledger AS entry LEFT JOIN state.payouts AS payout

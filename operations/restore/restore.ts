@@ -63,7 +63,7 @@ export type Filled = {
   readonly gap: number
   /** All groups had this backup already. */
   readonly wasRestored: boolean
-  /** That earlier restore has not ended, and it may have had other flags. */
+  /** An earlier restore has filled them, and was interrupted before it had settled them. */
   readonly wasInterrupted: boolean
 }
 

@@ -109,7 +109,7 @@ export async function withoutProgress<Result>(
 /** Gives a restored group a new id, so that it refuses the servers of the old one at once. */
 export async function markRestored({ gap, atMs }: Restored, tables: TableSession): Promise<void> {
   const before = await tables.get(bindings, theOne)
-  // Each machine of a copy may say that it is restored. An id that was never settled is no former one.
+  // A group can be restored again before it is settled. Nobody has used the id in between.
   const settled = before === undefined || before.is_restored ? [] : [before.marketplace]
   tables.put(bindings, {
     ...theOne,

@@ -29,8 +29,8 @@ const advice = {
 }
 
 /**
- * `parts`: all that the settings name. `witnesses` must have been read before `subjects`, or a part
- * that has moved on meanwhile looks older than it is.
+ * `parts`: all that the settings name. `subjects` are compared with what `witnesses` have recorded.
+ * Read the witnesses first, or a part that has moved on meanwhile looks older than it is.
  */
 export function judge(
   parts: readonly string[],
@@ -73,7 +73,7 @@ function isReplacedLedger(part: string, ledger: Binding, customers: Binding): bo
 
 type Named = readonly [part: string, binding: Binding]
 
-/** What the witness knows against the subject. */
+/** Why the first part does not fit what the second has recorded. Undefined: it fits. */
 export function compare([part, subject]: Named, [other, witness]: Named): Misfit | undefined {
   if (witness.marketplace === '' || subject.former.includes(witness.marketplace)) return undefined
   const reached = reachedBy(part, witness)

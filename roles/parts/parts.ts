@@ -68,7 +68,7 @@ export type Findings = {
 
 export type Examining = {
   readonly timeoutMs: number
-  /** They bear witness for the parts that do not answer. */
+  /** Earlier answers. What they have recorded still counts if their parts do not answer now. */
   readonly earlier?: Bindings
   /** These parts are not asked. */
   readonly without?: readonly string[]

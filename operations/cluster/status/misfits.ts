@@ -27,7 +27,7 @@ export async function withMisfits(
   })
 }
 
-/** For `up`: a note for each reason why the servers use a group no longer, by the group's name. */
+/** For `up`: why the servers refuse a group, by the group's name. Each reason is given once. */
 export async function misfitNotes(cluster: Pick<Cluster, 'config'>): Promise<Map<string, string>> {
   const groups = [...(await misfitsOf(cluster))].filter(([part]) => part !== 'ledger')
   const parts = new Map(
