@@ -14,7 +14,6 @@ import {
   type Tolerance,
 } from '../../platform/config.ts'
 import { PartialSecretError, parsePart } from '../../platform/secrets/cluster-key.ts'
-import { secretFor } from '../../platform/secrets/cluster-secret.ts'
 import { ConfigError, type Environment } from '../../platform/config-reader.ts'
 import { isOpen } from '../../platform/http/listen-address.ts'
 import { readJson, RefusedFile } from '../../platform/text-file.ts'
@@ -35,13 +34,13 @@ import {
 import {
   type ClusterShape,
   defaultShape,
-  type Group,
   localAddresses,
   membersVariable,
   planCluster,
   type ReplicaGroup,
   replicaGroups,
 } from './plan.ts'
+import { withoutStripe } from './processes/environment.ts'
 import { runningSupervisor } from './processes/running.ts'
 import { environmentIn } from './directory/rehearsal.ts'
 import {
@@ -58,7 +57,7 @@ import { refuseUnfinishedRestore } from './directory/unfinished-restore.ts'
 export type Cluster = {
   readonly directory: ClusterDirectory
   readonly config: ClusterConfig
-  /** Contains the secret. See environmentOf(). */
+  /** Contains the secret. See processes/environment.ts. */
   readonly environment: Readonly<Record<string, string>>
   /** The products group that a command is about. Default: the first. */
   readonly productGroup?: number
@@ -102,34 +101,6 @@ export function aboutProducts(cluster: Cluster, productGroup: number): Cluster {
   throw new UsageError(
     `There is no ${productGroupName(productGroup)}: PRODUCT_GROUPS is ${length}.`,
   )
-}
-
-/** Empty, so that they override the environment and `.env`. */
-const withoutMail = { SMTP_URL: '', MAIL_FROM: '' }
-const withoutStripe = {
-  PAYMENT_PROVIDER: '',
-  STRIPE_SECRET_KEY: '',
-  STRIPE_WEBHOOK_SECRET: '',
-}
-const withoutBucketKeys = { PICTURES_S3_ACCESS_KEY: '', PICTURES_S3_SECRET_KEY: '' }
-
-/**
- * The environment for the processes of a group, with their part of the secret. Only buyer servers
- * send mail and call Stripe, so only they get the secrets for that. Likewise, only products replicas
- * call the bucket of pictures, and no group makes backups.
- */
-export function environmentOf(
-  { environment, config }: Cluster,
-  group: Group,
-): Readonly<Record<string, string>> {
-  const CLUSTER_SECRET = secretFor(group, config.clusterSecret)
-  return {
-    ...environment,
-    CLUSTER_SECRET,
-    ...withoutBackups,
-    ...(group !== 'buyers' && { ...withoutMail, ...withoutStripe }),
-    ...(group !== 'products' && withoutBucketKeys),
-  }
 }
 
 /**

@@ -1,7 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { afterEach, expect, it, vi } from 'vitest'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
-import { environmentOf, existingCluster, newCluster } from '../cluster.ts'
+import { existingCluster, newCluster } from '../cluster.ts'
+import { environmentOf } from '../processes/environment.ts'
 import { ClusterDirectory } from '../directory.ts'
 import { recordIn } from './run.ts'
 

@@ -17,7 +17,8 @@ import {
   settingsPath,
 } from '../../../platform/settings/env-file.ts'
 import { say } from '../../../roles/cli/output.ts'
-import { type Cluster, environmentOf, givenTo, withSettings } from '../cluster.ts'
+import { type Cluster, givenTo, withSettings } from '../cluster.ts'
+import { environmentOf } from '../processes/environment.ts'
 import type { ClusterDirectory } from '../directory.ts'
 import { type Group, membersVariable, replicaGroups } from '../plan.ts'
 import { obstaclesTo } from '../preflight/changed-settings.ts'
