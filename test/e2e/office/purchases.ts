@@ -41,7 +41,8 @@ export function purchaseRules(market: () => OfficeMarket): void {
     const [item] = (await first.find(shop.itemId)).items
     expect((await first.find(item?.name ?? '')).items[0]).toMatchObject({ id: shop.itemId, seller })
     const nothing = { accounts: [], items: [], purchases: [], orders: [], missing: [] }
-    for (const text of ['%', 'nobody@example.com', '99-999999', '999999999999999']) {
+    // A number of one repeated digit would resemble some of the random names.
+    for (const text of ['%', 'nobody@example.com', '99-999999', '918273645091827']) {
       expect(await first.find(text)).toEqual(nothing)
     }
     // Too large for an id, so its words are searched for. A random name may begin with 99.
