@@ -1,5 +1,6 @@
 /** The queries about partners: their catalogues, the trades with them, and what each side owes. */
 import { z } from 'zod'
+import type { Mode } from '../../common/ledger/modes.ts'
 import { cutPage, findRows, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { query } from '../declare.ts'
@@ -18,18 +19,32 @@ const side = z.enum(['buying', 'selling'])
 /** Lists are ordered by side and id, and go on after these. */
 const after = z.object({ side, purchase_id: field.purchaseId }).optional()
 
-const pageWhere = (condition: string): string => `
+/**
+ * Whether the money of a trade is real, as its orders say. Until a test order is set aside, it counts
+ * as it does in the balances. The reservation of a partner's purchase has the id `partner/purchase`.
+ */
+const modeSql = `(
+  SELECT max(CASE own.mode WHEN 'set_aside' THEN 'test' WHEN 'live' THEN 'live' END)
+  FROM state.seller_orders AS own WHERE own.purchase_id =
+    CASE trade.side WHEN 'selling' THEN trade.partner || '/' ELSE '' END || trade.purchase_id
+)`
+
+const pageWhere = (condition: string, moreColumns = ''): string => `
   SELECT partner, side, purchase_id, month, state, lines, amount, refusal,
-         is_untold, refunds, is_due, parcels
-  FROM state.trades WHERE partner = $1 AND (side, purchase_id) > ($2, $3) AND ${condition}
+         is_untold, refunds, is_due, parcels${moreColumns}
+  FROM state.trades AS trade WHERE partner = $1 AND (side, purchase_id) > ($2, $3) AND ${condition}
   ORDER BY side, purchase_id LIMIT ${TRADES_PER_PAGE}`
 
 const dueSql = pageWhere('is_due')
-const monthSql = pageWhere("month = $4 AND state IN ('held', 'sold')")
+const monthSql = pageWhere("month = $4 AND state IN ('held', 'sold')", `, ${modeSql} AS mode`)
+
+type Listed = Trade & { readonly mode: Mode | null }
 
 const sumsSql = `
-  SELECT side, sum(amount)::float8 AS amount FROM state.trades
-  WHERE partner = $1 AND month = $2 AND state IN ('held', 'sold') GROUP BY side`
+  SELECT side, sum(amount)::float8 AS amount FROM state.trades AS trade
+  WHERE partner = $1 AND month = $2 AND state IN ('held', 'sold')
+    AND ${modeSql} IS DISTINCT FROM 'test'
+  GROUP BY side`
 
 export const consortiumQueries = {
   getCatalogue: query({
@@ -72,7 +87,7 @@ export const consortiumQueries = {
     shape: fromJson(z.object({ partner, month, after })),
     async answer(request, { pool }) {
       const values = [...valuesOf(request), request.month]
-      return asPage(await selectRows<Trade>(pool, 'trades of a month', monthSql, values))
+      return asPage(await selectRows<Listed>(pool, 'trades of a month', monthSql, values))
     },
   }),
 
@@ -92,7 +107,8 @@ export const consortiumQueries = {
 }
 
 /** Callers go on until a page is empty. */
-const asPage = (found: readonly Trade[]) => asJson(cutPage(found, TRADES_PER_PAGE).page)
+const asPage = <Row extends Trade>(found: readonly Row[]) =>
+  asJson(cutPage(found, TRADES_PER_PAGE).page)
 
 function valuesOf(request: { readonly partner: string; readonly after?: z.output<typeof after> }) {
   return [request.partner, request.after?.side ?? '', request.after?.purchase_id ?? '']

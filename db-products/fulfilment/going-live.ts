@@ -12,7 +12,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { counters, lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { command, query, rowsIn } from '../declare.ts'
-import type { SetAside__Output, UnsortedMoney__Output } from '../gen/index.ts'
+import type { UnsortedMoney__Output } from '../gen/index.ts'
 import { HAS_MODE, modesSinceVersion, noteLive, noteMode, testOrdersDue } from '../ledger/live.ts'
 import { changedReply } from '../ledger/payees.ts'
 import type { EntryRow } from '../ledger/tables.ts'
@@ -126,14 +126,6 @@ function unclearEntry(entry: UnclearEntry): UnsortedMoney__Output {
   return { kind, id, sellerId, reference, atMs, note, isOpen, amount: adjusted + inTransit }
 }
 
-/** The reservation of a partner's purchase has the id `partner/purchase`. */
-const testTradesSql = `
-  SELECT partner, month, sum(CASE side WHEN 'buying' THEN amount ELSE -amount END)::float8 AS amount
-  FROM state.trades AS trade WHERE amount > 0 AND EXISTS (
-    SELECT FROM state.seller_orders WHERE mode = 'set_aside' AND purchase_id =
-      CASE trade.side WHEN 'selling' THEN trade.partner || '/' ELSE '' END || trade.purchase_id
-  ) GROUP BY partner, month ORDER BY partner, month`
-
 const declared = { callers: onlyOperator, route: 'chosen' } as const
 
 export const goingLiveCalls = {
@@ -176,12 +168,10 @@ export const goingLiveCalls = {
     async answer(_, source) {
       const count = async (name: string): Promise<number> =>
         (await rowsIn(source).get(counters, { name }))?.value ?? 0
-      type Traded = SetAside__Output['trades'][number]
       return {
         orders: await count(setAsideCounters.orders),
         cancelled: await count(setAsideCounters.cancelled),
         amount: await count(setAsideCounters.amount),
-        trades: await selectRows<Traded>(source.pool, 'test trades', testTradesSql, []),
       }
     },
   }),

@@ -170,6 +170,8 @@ export const statementPage = z.object({
       isOpen: z.boolean(),
       lines: shape.held,
       postage: z.int().min(0).optional(),
+      /** Only if the marketplace is live, and knows whether the money was real. */
+      mode: z.enum(modes).optional(),
     }),
   ),
   next: shape.cursor.nullable(),

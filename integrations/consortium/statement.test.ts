@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { Home, Link } from './link.ts'
 import type { StatementEntry, StatementPage } from './messages.ts'
 import { compareStatements } from './statement.ts'
-import { postageText } from './views.ts'
+import { balanceText, postageText } from './views.ts'
 
 const line = { itemId: '3-1', quantity: 2, price: 500 }
 const entry = (purchaseId: string, more: Partial<StatementEntry> = {}): StatementEntry => ({
@@ -15,10 +15,17 @@ const entry = (purchaseId: string, more: Partial<StatementEntry> = {}): Statemen
 })
 
 /** We have bought p1, p2 and p3. */
-function compareWith(page: () => StatementPage, postage = 0) {
-  const ours = ['p1', 'p2', 'p3'].map((purchase_id) => {
+function compareWith(page: () => StatementPage, postage = 0, modes: string[] = []) {
+  const ours = ['p1', 'p2', 'p3'].map((purchase_id, place) => {
     const lines = [{ ...line, cancelled: 0 }]
-    return { purchase_id, side: 'buying', state: 'sold', lines, parcels: [{ postage }] }
+    return {
+      purchase_id,
+      side: 'buying',
+      state: 'sold',
+      lines,
+      parcels: [{ postage }],
+      mode: modes[place],
+    }
   })
   const books = { read: async (_: string, { after }: { after?: object }) => (after ? [] : ours) }
   const home = { currency: 'USD', books: [books], clock: { nowMs: () => 0 } }
@@ -53,6 +60,18 @@ it('names other postage, however large, and says how much of ours is postage [U1
   expect(statement.ours.buying).toMatchObject({ amount: 3_900, postage: 900 })
   expect(postageText(statement, (amount) => `${amount} cents`)).toBe(
     'Our list includes postage: 900 cents for the sellers of nord.',
+  )
+})
+
+it('counts no test purchase, and takes no word of the partner for that [M21]', async () => {
+  const entries = [entry('p1'), entry('p2', { mode: 'test' }), entry('p3', { mode: 'test' })]
+  const statement = await compareWith(() => ({ entries, next: null }), 0, ['test', 'live'])
+  expect([statement.ours.buying.amount, statement.theirs?.buying.amount]).toEqual([2_000, 2_000])
+  expect(statement.differences).toMatchObject([
+    { purchaseId: 'p2', ours: '2 of 3-1 at 5.00 USD', theirs: 'a test: 2 of 3-1 at 5.00 USD' },
+  ])
+  expect(balanceText(statement, (amount) => `${amount} cents`)).toBe(
+    'By our list, we owe nord 2000 cents. That leaves out 1 test purchase.',
   )
 })
 

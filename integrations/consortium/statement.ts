@@ -38,6 +38,7 @@ export async function readStatementPage(
       .map((line) => ({ itemId: line.itemId, quantity: deliveredOf(line), price: line.price }))
       .filter(({ quantity }) => quantity > 0),
     postage: postageOwed(trade).reduce((sum, { postage }) => sum + postage, 0) || undefined,
+    mode: trade.mode ?? undefined,
   }))
   const last = entries.at(-1)
   const nextGroup = Number(group) + 1 < books.length ? String(Number(group) + 1) : null
@@ -57,10 +58,11 @@ async function readList(readPage: (cursor: string) => Promise<StatementPage>, si
       throw new AppError('UNAVAILABLE', { message: 'its list is far longer than ours' })
     for (const entry of page.entries.filter(({ lines, postage }) => lines.length > 0 || postage)) {
       const key = `${entry.side} ${entry.purchaseId}`
-      const { lines = [], postage: before = 0, isOpen = false } = list.get(key) ?? {}
+      const { lines = [], postage: before = 0, isOpen = false, mode } = list.get(key) ?? {}
       lines.push(...entry.lines)
       const postage = before + (entry.postage ?? 0)
-      list.set(key, { ...entry, lines, postage, isOpen: isOpen || entry.isOpen })
+      const known = { isOpen: isOpen || entry.isOpen, mode: entry.mode ?? mode }
+      list.set(key, { ...entry, lines, postage, ...known })
     }
   }
   return { list, size }
@@ -96,7 +98,13 @@ export async function compareStatements(
   const purchases = [...ours.values()].map((entry) => {
     return { purchaseId: entry.purchaseId, side: entry.side, ours: textOf(entry, home) }
   })
-  const own = { partner, month, currency, currencyDecimals, ours: totalsOf(ours), purchases }
+  // Our own record decides, or a partner could call its debts a test.
+  const isReal = (key: string): boolean => ours.get(key)?.mode !== 'test'
+  const own = {
+    ...{ partner, month, currency, currencyDecimals, purchases },
+    ours: totalsOf(ours, isReal),
+    testPurchases: [...ours.keys()].filter((key) => !isReal(key)).length,
+  }
   if (theirs instanceof AppError)
     return { ...own, theirs: null, problem: theirs.message, differences: [] }
   const differences = [...new Map([...ours, ...theirs])].flatMap(
@@ -104,16 +112,18 @@ export async function compareStatements(
       const [here, there] = [ours.get(key), theirs.get(key)]
       // Nobody owes anything yet.
       if (here?.isOpen !== false && there?.isOpen !== false) return []
-      const texts = { ours: textOf(here, home), theirs: textOf(there, home) }
-      return texts.ours === texts.theirs ? [] : [{ purchaseId, side, ...texts }]
+      const isOtherMode = here?.mode && there?.mode && here.mode !== there.mode
+      if (!isOtherMode && termsOf(here, home) === termsOf(there, home)) return []
+      return [{ purchaseId, side, ours: textOf(here, home), theirs: textOf(there, home) }]
     },
   )
-  return { ...own, theirs: totalsOf(theirs), problem: null, differences }
+  return { ...own, theirs: totalsOf(theirs, isReal), problem: null, differences }
 }
 
-function totalsOf(list: List): Statement['ours'] {
+function totalsOf(list: List, isReal: (key: string) => boolean): Statement['ours'] {
+  const real = [...list].flatMap(([key, entry]) => (isReal(key) ? [entry] : []))
   const of = (side: Side) => {
-    const sold = [...list.values()].filter((entry) => entry.side === side && !entry.isOpen)
+    const sold = real.filter((entry) => entry.side === side && !entry.isOpen)
     const lines = sold.flatMap((entry) => entry.lines)
     const postage = sold.reduce((sum, entry) => sum + (entry.postage ?? 0), 0)
     return {
@@ -126,7 +136,11 @@ function totalsOf(list: List): Statement['ours'] {
   return { buying: of('buying'), selling: of('selling') }
 }
 
-function textOf(
+function textOf(entry: StatementEntry | undefined, currency: Currency): string {
+  return `${entry?.mode === 'test' ? 'a test: ' : ''}${termsOf(entry, currency)}`
+}
+
+function termsOf(
   entry: StatementEntry | undefined,
   { currency, currencyDecimals }: Currency,
 ): string {

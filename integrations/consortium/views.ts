@@ -1,4 +1,5 @@
 /** What the operator sees of partners, in the terminal and on the page. Amounts are minor units. */
+import { counted } from '../../common/plural.ts'
 import type { Side } from '../../common/trades.ts'
 
 export type PartnerView = {
@@ -78,6 +79,8 @@ export type Statement = {
   readonly theirs: Readonly<Record<Side, Totals>> | null
   readonly problem: string | null
   readonly differences: readonly Difference[]
+  /** In our list, and in neither of the totals. */
+  readonly testPurchases: number
   /** Our whole list, with those that are still held. */
   readonly purchases: readonly Omit<Difference, 'theirs'>[]
 }
@@ -117,11 +120,14 @@ export function postageText({ ours, partner }: Statement, money: (amount: number
 }
 
 /** `money` writes an amount. */
-export function balanceText({ ours, partner }: Statement, money: (amount: number) => string) {
+export function balanceText(statement: Statement, money: (amount: number) => string) {
+  const { ours, partner, testPurchases } = statement
   const due = ours.buying.amount - ours.selling.amount
-  if (due === 0) return 'By our list, nobody owes anything.'
+  const tests =
+    testPurchases > 0 ? ` That leaves out ${counted(testPurchases, 'test purchase')}.` : ''
+  if (due === 0) return `By our list, nobody owes anything.${tests}`
   const who = due > 0 ? `we owe ${partner}` : `${partner} owes us`
-  return `By our list, ${who} ${money(Math.abs(due))}.`
+  return `By our list, ${who} ${money(Math.abs(due))}.${tests}`
 }
 
 export type Freed = {

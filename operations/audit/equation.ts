@@ -37,8 +37,6 @@ const noOwnShare = {
   owedToBuyers: 0,
   /** Postage and debts that are left of purchases and sales that a restore has lost. */
   lostInRestores: 0,
-  /** What the statements of partners have for test orders that are set aside. */
-  testTrades: 0,
 }
 
 export const noTerms = {
@@ -107,10 +105,9 @@ export function termsOfPurchase(books: PurchaseBooks): Terms {
   const trades = groups.flatMap((group) => group.trades)
   const booked = groups.flatMap(({ orderBooks }) => orderBooks.map((one) => allOf(one.booked)))
   const underWay = sum(booked, ({ goods, postage }) => goods + postage)
-  const debtToPartners = sum(trades, ({ side, amount }) => (side === 'buying' ? amount : -amount))
   if (ordersIn(books).some(({ mode }) => mode === 'set_aside')) {
     // Its payment was a test. Only what another group has yet to set aside still counts as charged.
-    return addTerms([{ charged: underWay, underWay, debtToPartners, testTrades: -debtToPartners }])
+    return addTerms([{ charged: underWay, underWay }])
   }
   const isCharged = payment?.status === 'APPROVED'
   const isLost = parsePurchaseId(id) !== undefined && books.purchase?.state !== 'completed'
@@ -118,7 +115,7 @@ export function termsOfPurchase(books: PurchaseBooks): Terms {
     {
       charged: isCharged ? payment.amount : 0,
       refunded: isCharged ? sum(payment.refunds, ({ amount }) => amount) + paidElsewhere(books) : 0,
-      debtToPartners,
+      debtToPartners: sum(trades, ({ side, amount }) => (side === 'buying' ? amount : -amount)),
       earlierSales: sum(groups, earlierSalesIn),
       underWay,
       lostInRestores: isLost ? -stillOwedFor(books) : postageWithoutSale(books),

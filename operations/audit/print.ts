@@ -46,7 +46,6 @@ const ownShareWords: Readonly<Record<(typeof ownShareParts)[number], string>> = 
   refundsForPartners: 'refunds that partners have not taken over',
   owedToBuyers: 'refunds that buyers have yet to get',
   lostInRestores: 'left of what restores have lost',
-  testTrades: 'test orders in the statements of partners',
 }
 
 /** Terms that most marketplaces lack are shown only if they are not 0. */

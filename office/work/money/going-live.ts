@@ -33,8 +33,6 @@ export type Unclear = {
 export type LiveReport = {
   /** All test orders that were ever set aside, those that were open, and what they had earned. */
   readonly setAside: { readonly orders: number; readonly cancelled: number; readonly amount: Money }
-  /** What statements still have for test orders. Negative: the partner owes it. */
-  readonly testTrades: readonly { partner: string; month: string; amount: Money }[]
   readonly unclear: readonly Unclear[]
   readonly hasMoreUnclear: boolean
 }
@@ -146,9 +144,6 @@ async function report(call: OfficeCall): Promise<LiveReport> {
       cancelled: sumOf('cancelled'),
       amount: money(sumOf('amount')),
     },
-    testTrades: asides.flatMap(({ trades }) =>
-      trades.map(({ partner, month, amount }) => ({ partner, month, amount: money(amount) })),
-    ),
     unclear: items.map((one) => ({
       id: idOf(one),
       sellerId: one.sellerId,

@@ -23,22 +23,16 @@ const howToDecide = `Runs leave these sellers out until you have said what each 
 An adjustment that took test money out was a test. For many at once, give --partner NAME or --all.`
 
 function printReport(connection: Connection, report: work.LiveReport): void {
-  const { setAside, testTrades, unclear, hasMoreUnclear } = report
+  const { setAside, unclear, hasMoreUnclear } = report
   const { orders, cancelled, amount } = setAside
   const done =
     orders === 0
       ? 'It has no test orders.'
       : `Set aside: ${counted(orders, 'test order')} with ${moneyText(connection, amount)}. ` +
         `Cancelled, because they were open: ${cancelled}.`
-  const trades = testTrades.map(({ partner, month, amount: owed }) => {
-    const sum = moneyText(connection, { ...owed, amount: Math.abs(owed.amount) })
-    const debt = owed.amount > 0 ? `you owe ${partner} ${sum}` : `${partner} owes you ${sum}`
-    return `By the statement of ${month}, ${debt} for test orders. Ask whether goods were shipped.`
-  })
   const title = hasMoreUnclear ? 'The first that are unclear' : 'Unclear'
   const sections = [
     `The marketplace is live. ${done}`,
-    ...trades,
     ...section(connection, title, unclear, unclearColumns),
     ...(unclear.length > 0 ? [howToDecide] : []),
   ]

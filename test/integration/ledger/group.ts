@@ -171,6 +171,7 @@ export async function openGroup(
     },
     sell,
     nowMs: () => nowMs,
+    calling,
     totals: async (sellerId = 7) => (await calls.getBalance({ sellerId })).totals,
     async entries(sellerId = 7) {
       const request = {

@@ -4,6 +4,8 @@ import { AppError } from '../../../common/errors.ts'
 import type { Mode } from '../../../common/ledger/modes.ts'
 import { monthOf } from '../../../common/trades.ts'
 import { productsViews } from '../../../db-products/audit/views.ts'
+import { asJson } from '../../../db-products/consortium/messages.ts'
+import { consortiumQueries } from '../../../db-products/consortium/queries.ts'
 import { routeProducts } from '../../../db-products/groups/router.ts'
 import { answerPartner } from '../../../integrations/consortium/answer.ts'
 import { identityOf, signRequest } from '../../../integrations/consortium/signatures.ts'
@@ -198,7 +200,7 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
     expect([await audited(group), await audited(group, 8)]).toEqual([[], []])
   })
 
-  it('a sale to a partner has the mode of its hold, or waits for the operator [M22]', async () => {
+  it('a sale to a partner has the mode of its hold, or waits for the operator [M21, M22]', async () => {
     const group = await open()
     const { call } = officeOf(group)
     const fields = { name: 'Mug', category: 3, keywords: [], condition: 'new', quantity: 9 }
@@ -219,14 +221,23 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
           trackingNumber: '',
         })
     }
-    const { testTrades, unclear } = await goLive(call('live'))
-    expect(testTrades).toMatchObject([{ partner: 'sud', amount: { amount: -1_000 } }])
-    expect(unclear).toHaveLength(2)
+    expect((await goLive(call('live'))).unclear).toHaveLength(2)
     expect((await decideUnclear(call('live'), { partner: 'nord' }, 'live')).unclear).toMatchObject([
       { about: 'sold to a buyer of est' },
     ])
     await decideUnclear(call('live'), { partner: 'est' }, 'test')
     expect(await group.totals()).toMatchObject({ goods: 2_000, pending: 2_000 })
+
+    const ask = async (query: 'listMonth' | 'getBalance') => {
+      const request = { partner: 'sud', month: '2023-11' }
+      const reply = await group.calling(consortiumQueries[query])(asJson(request))
+      return JSON.parse((reply as { json: string }).json)
+    }
+    expect(await ask('listMonth')).toMatchObject([
+      { purchase_id: 'p-live', mode: 'live', amount: 1_000 },
+      { purchase_id: 'p-test', mode: 'test', amount: 1_000 },
+    ])
+    expect(await ask('getBalance')).toMatchObject({ selling: 1_000 })
   })
 
   it('a live marketplace holds units only for a partner that is live, too [M23]', async () => {
