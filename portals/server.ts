@@ -60,7 +60,7 @@ setMaxListeners(0, stopping.signal)
 
 const ungated = { secret: config.clusterSecret, dataDir: config.dataDir, logger }
 await requireStoredDecimals(config, { groups: config.productGroups, ...ungated })
-const gate = new PartsWatch({ parts: connectToParts, withProgress: false, logger })
+const gate = new PartsWatch({ parts: connectToParts, records: 'nothing', logger })
 const shared = { ...ungated, gate }
 const customers = createCustomersClient({ members: config.customerDbs, ...shared })
 const group = createPortalsGroupClient({ members: config.productDbs, ...shared })

@@ -64,7 +64,7 @@ export function openOffice(config: OfficeConfig, logger: Logger): Office {
     }
   }
   const parts = (): MarketplaceParts => partsOf(customers(), products().each)
-  const gate = new PartsWatch({ parts, withProgress: false, logger })
+  const gate = new PartsWatch({ parts, records: 'joins', logger })
   const shared = { secret: config.clusterSecret, dataDir: config.dataDir, logger, gate }
   const customers = lazy(() => createCustomersClient({ members: config.customerDbs, ...shared }))
   const products = lazy(() => connectToProductGroups({ groups: config.productGroups, ...shared }))

@@ -15,7 +15,6 @@ import {
 } from './tables.ts'
 
 const PARTS_MAX = 16
-const servers = ['sellers', 'buyers', 'partners'] as const
 
 const reached = z.object({
   part: z.string().regex(/^(customers|products\d?|ledger)$/),
@@ -40,7 +39,7 @@ export function getBinding(
   names: ProgressCounters,
 ): QueryDeclaration<object, BindingMessage, unknown> {
   return {
-    callers: servers,
+    callers: ['sellers', 'buyers', 'partners'],
     shape: z.object({}),
     answer: async (_, source) => message(await committedBinding(names, source)),
   }
@@ -51,8 +50,8 @@ export function bind(
 ): CommandDeclaration<Bind, Binding, BindingMessage, unknown> {
   return {
     since: bindingSinceVersion,
-    callers: servers,
-    // A progress that is too high closes the marketplace, so few may record any.
+    // A part that does not exist, or a progress that is too high, closes the marketplace.
+    callers: ['sellers', 'buyers'],
     callersWith({ settles, reached }) {
       if (settles) return []
       return reached.some(({ progress }) => progress > 0) ? ['buyers'] : undefined

@@ -30,8 +30,8 @@ const LAST_LOOK_MS = 1_000
 export type WatchOptions = {
   /** Called when they are first needed. */
   readonly parts: () => Parts
-  /** Only buyer servers record how far the parts have come. */
-  readonly withProgress: boolean
+  /** Only buyer servers record how far the parts have come. Portals may not even let one join. */
+  readonly records: 'progress' | 'joins' | 'nothing'
   readonly logger: Pick<Logger, 'error' | 'info'>
 }
 
@@ -62,7 +62,7 @@ export class PartsWatch implements PartsGate {
 
   /** Records the progress once more, so that a copy from before this moment counts as older. */
   async close(): Promise<void> {
-    if (!this.#options.withProgress) return
+    if (this.#options.records !== 'progress') return
     const last = Promise.resolve(this.#looking).then(() => this.#look())
     await unlessAborted(last, AbortSignal.timeout(LAST_LOOK_MS)).catch(() => undefined)
   }
@@ -112,7 +112,9 @@ export class PartsWatch implements PartsGate {
   async #look(): Promise<void> {
     this.#parts ??= this.#options.parts()
     const parts = this.#parts
+    const { records } = this.#options
     let findings = await examine(parts, { timeoutMs: TIMEOUT_MS, earlier: this.#known })
+    if (records === 'nothing') return this.#note(findings)
     if (needsFounding(parts, findings)) {
       await found(parts, within(TIMEOUT_MS)).catch((error: unknown) => {
         if (!(error instanceof AppError)) throw error
@@ -120,7 +122,8 @@ export class PartsWatch implements PartsGate {
       findings = await examine(parts, { timeoutMs: TIMEOUT_MS, earlier: this.#known })
     }
     this.#note(findings)
-    const changed = await record(parts, findings, { ...this.#options, timeoutMs: TIMEOUT_MS })
+    const withProgress = records === 'progress'
+    const changed = await record(parts, findings, { withProgress, timeoutMs: TIMEOUT_MS })
     this.#note({ ...findings, bindings: changed })
   }
 

@@ -134,7 +134,7 @@ export async function openShopProcess(
   const ungated = { secret: config.clusterSecret, dataDir: config.dataDir, logger }
   await requireStoredDecimals(config, { groups: config.productGroups, ...ungated })
   const parts = (): Parts => partsOf(customers, productGroups, ledger)
-  const gate = new PartsWatch({ parts, withProgress: role === 'buyer', logger })
+  const gate = new PartsWatch({ parts, records: role === 'buyer' ? 'progress' : 'joins', logger })
   const shared = { ...ungated, gate }
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const connected = connectToProductGroups({ groups: config.productGroups, ...shared })

@@ -61,7 +61,7 @@ class Marketplace {
 
   /** A buyer server that has just started, on a machine that knows nothing. */
   server(): PartsWatch {
-    return new PartsWatch({ parts: () => this.parts, withProgress: true, logger: silent })
+    return new PartsWatch({ parts: () => this.parts, records: 'progress', logger: silent })
   }
 
   /** Resolves with `served`, or with why not. Like a replica, the part checks what is expected. */
@@ -131,6 +131,15 @@ it('a wrong ledger, or an empty products group, leaves the other parts in use', 
   expect(await market.misfits()).toEqual({ ledger: 'foreign', products2: 'empty' })
   for (const name of ['customers', 'products'] as const)
     expect(await market.call(name)).toBe('served')
+})
+
+it('a portal founds nothing, and serves once a server has', async () => {
+  const portal = () =>
+    new PartsWatch({ parts: () => market.parts, records: 'nothing', logger: silent })
+  expect(await market.call('products', { server: portal() })).toMatch(/waits/)
+  expect((await market.disk('customers').read()).marketplace).toBe('')
+  await market.trade()
+  expect(await market.call('products', { server: portal() })).toBe('served')
 })
 
 it('an empty customers group takes no account while the used parts are down', async () => {

@@ -202,7 +202,7 @@ describe('a call to a replica', withOpenssl, () => {
       const ofService = (await allowedTo('partners')).filter((path) =>
         path.includes(`.${service}/`),
       )
-      const mayRead = group === 'customers' ? ['GetSettings', 'GetStatus'] : ['GetStatus']
+      const mayRead = ['GetBinding', ...(group === 'customers' ? ['GetSettings'] : []), 'GetStatus']
       expect(ofService.map((path) => path.split('/').at(-1))).toEqual(mayRead)
       expect(await servicesFor('buyers')).toEqual([
         'Calls',
