@@ -97,11 +97,11 @@ it('no flipped bit in a bound ledger changes a payment unnoticed', async () => {
   const whole = readFileSync(path)
   const start = whole.indexOf('{"type":"charge"')
   const unnoticed: number[] = []
-  for (let bit = 8 * start; bit < 8 * whole.indexOf('\n', start); bit += 1) {
+  for (let bit = 8 * start; bit < 8 * whole.length; bit += 1) {
     const damaged = Buffer.from(whole)
     damaged[bit >> 3] = whole.readUInt8(bit >> 3) ^ (1 << (bit & 7))
     writeFileSync(path, damaged)
-    if (damageOf(path)?.payments !== 1) unnoticed.push(bit)
+    if ((damageOf(path)?.payments ?? 2) > 1) unnoticed.push(bit)
   }
   expect(unnoticed).toEqual([])
 })

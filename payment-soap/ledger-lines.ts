@@ -48,6 +48,15 @@ type ReadLine = {
   readonly isSound: boolean
 }
 
+/**
+ * Whether the last line is from a write that was incomplete, and not damaged later. Blocks can reach
+ * the disk in any order, and those that are missing read as zeros.
+ */
+function isTorn(text: string, isEnded: boolean): boolean {
+  const hasChangedNewline = /,"crc":\d+\}.$/s.test(text)
+  return text.includes('\0') || (!isEnded && !hasChangedNewline)
+}
+
 /** Leaves out an incomplete last line. Throws NewerData or RefusedFile. */
 export function* readLines(fd: number, { path, size, accepts }: Parsing): Generator<ReadLine> {
   let [number, version] = [0, 1]
@@ -56,9 +65,7 @@ export function* readLines(fd: number, { path, size, accepts }: Parsing): Genera
     const [, start, crc] = /^(.*),"crc":(\d+)\}$/s.exec(text) ?? []
     const json = start === undefined ? text : `${start}}`
     const record = shallowJsonIn(json)
-    // The last write was incomplete. Its blocks can reach the disk in any order, so the line may
-    // also have its end only.
-    if (!isEnded || (record === undefined && end === size)) return
+    if (end === size && isTorn(text, isEnded)) return
     if (isVersionLine(record)) {
       version = record.version
       refuseNewer(path, { found: version, known: ledgerVersion })
