@@ -27,3 +27,11 @@ it.each([
   expect(submitted).toEqual(expected)
   expect(await find()).toBeUndefined()
 })
+
+it('a machine that has caught up still knows that it is late after a restart', async () => {
+  const place = { dataDir: temporaryFolder(), groupName: 'products' }
+  noteRestoredCopy(place, 5)
+  await findRestoredCopy(place, async () => 'old')
+  const again = await findRestoredCopy(place, async () => 'new')
+  expect(await again?.isOvertaken()).toBe(true)
+})

@@ -19,9 +19,15 @@ import { skipAheadCommand } from '../state-machine/restore.ts'
 
 const version = 1
 
-/** Without a gap, it follows from the age of the rows. */
-const noteShape = z.object({ id: z.string(), gap: gapSchema.optional() })
+const noteShape = z.object({
+  id: z.string(),
+  /** Without one, it follows from the age of the rows. */
+  gap: gapSchema.optional(),
+  /** The marketplace's id in the copy. The first start adds it, because catching up replaces it. */
+  ofCopy: z.string().optional(),
+})
 
+type Note = z.output<typeof noteShape>
 type Place = { readonly dataDir: string; readonly groupName: string }
 
 const notePath = ({ dataDir, groupName }: Place): string =>
@@ -29,12 +35,15 @@ const notePath = ({ dataDir, groupName }: Place): string =>
 
 /** It replaces a note that no replica has carried out yet. */
 export function noteRestoredCopy(place: Place, gap: number | undefined): void {
-  const path = notePath(place)
-  makePrivateFolder(dirname(path))
-  writeFileAtomically(path, `${JSON.stringify({ version, id: randomUUID(), gap })}\n`)
+  writeNote(notePath(place), { id: randomUUID(), gap })
 }
 
-function readNote(path: string): z.output<typeof noteShape> | undefined {
+function writeNote(path: string, note: Note): void {
+  makePrivateFolder(dirname(path))
+  writeFileAtomically(path, `${JSON.stringify({ version, ...note })}\n`)
+}
+
+function readNote(path: string): Note | undefined {
   if (!existsSync(path)) return undefined
   const stored = Object(readJson(path))
   refuseNewer(path, { found: stored.version, known: version })
@@ -44,7 +53,7 @@ function readNote(path: string): z.output<typeof noteShape> | undefined {
 }
 
 /** A note that waits to be carried out. */
-export type RestoredCopy = z.output<typeof noteShape> & {
+export type RestoredCopy = Note & {
   readonly path: string
   /** Whether another machine's note has been carried out since this copy was made. */
   isOvertaken(): Promise<boolean>
@@ -61,7 +70,8 @@ export async function findRestoredCopy(
   const path = notePath(place)
   const note = readNote(path)
   if (note === undefined) return undefined
-  const ofCopy = await marketplace()
+  const ofCopy = note.ofCopy ?? (await marketplace())
+  if (note.ofCopy === undefined) writeNote(path, { ...note, ofCopy })
   return { ...note, path, isOvertaken: async () => (await marketplace()) !== ofCopy }
 }
 
