@@ -30,7 +30,7 @@ const LAST_LOOK_MS = 1_000
 export type WatchOptions = {
   /** Called when they are first needed. */
   readonly parts: () => Parts
-  /** Only buyer servers record how far the parts have come. Portals may not even let one join. */
+  /** Only buyer servers record how far the parts have come. Portals only read the bindings. */
   readonly records: 'progress' | 'joins' | 'nothing'
   readonly logger: Pick<Logger, 'error' | 'info'>
 }
