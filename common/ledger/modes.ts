@@ -16,8 +16,11 @@ export type Mode = (typeof modes)[number]
  */
 export type RecordedMode = Mode | 'unclear' | 'set_aside'
 
+export const testModes = ['test', 'set_aside'] as const
+export type TestMode = (typeof testModes)[number]
+
 export const isTestMoney = (mode: RecordedMode | null | undefined): boolean =>
-  mode === 'test' || mode === 'set_aside'
+  testModes.includes(mode as TestMode)
 
 /**
  * `checkout`: of a purchase. One without is paid at the mock. Undefined: it has no Checkout Session

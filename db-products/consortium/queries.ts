@@ -1,6 +1,6 @@
 /** The queries about partners: their catalogues, the trades with them, and what each side owes. */
 import { z } from 'zod'
-import type { Mode } from '../../common/ledger/modes.ts'
+import type { TestMode } from '../../common/ledger/modes.ts'
 import { cutPage, findRows, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { query } from '../declare.ts'
@@ -20,12 +20,12 @@ const side = z.enum(['buying', 'selling'])
 const after = z.object({ side, purchase_id: field.purchaseId }).optional()
 
 /**
- * Whether the money of a trade is real, as its orders say. Until a test order is set aside, it counts
- * as it does in the balances. The reservation of a partner's purchase has the id `partner/purchase`.
+ * Null unless the orders of the trade are tests. They count until all are set aside, as they do in
+ * the balances. The reservation of a partner's purchase has the id `partner/purchase`.
  */
-const modeSql = `(
-  SELECT max(CASE own.mode WHEN 'set_aside' THEN 'test' WHEN 'live' THEN 'live' END)
-  FROM state.seller_orders AS own WHERE own.purchase_id =
+const testSql = `(
+  SELECT max(own.mode) FROM state.seller_orders AS own
+  WHERE own.mode IN ('set_aside', 'test') AND own.purchase_id =
     CASE trade.side WHEN 'selling' THEN trade.partner || '/' ELSE '' END || trade.purchase_id
 )`
 
@@ -36,14 +36,14 @@ const pageWhere = (condition: string, moreColumns = ''): string => `
   ORDER BY side, purchase_id LIMIT ${TRADES_PER_PAGE}`
 
 const dueSql = pageWhere('is_due')
-const monthSql = pageWhere("month = $4 AND state IN ('held', 'sold')", `, ${modeSql} AS mode`)
+const monthSql = pageWhere("month = $4 AND state IN ('held', 'sold')", `, ${testSql} AS test`)
 
-type Listed = Trade & { readonly mode: Mode | null }
+type Listed = Trade & { readonly test: TestMode | null }
 
 const sumsSql = `
   SELECT side, sum(amount)::float8 AS amount FROM state.trades AS trade
   WHERE partner = $1 AND month = $2 AND state IN ('held', 'sold')
-    AND ${modeSql} IS DISTINCT FROM 'test'
+    AND ${testSql} IS DISTINCT FROM 'set_aside'
   GROUP BY side`
 
 export const consortiumQueries = {

@@ -4,7 +4,7 @@
 import { z } from 'zod'
 import { parsePurchaseId } from '../../common/ids.ts'
 import { itemLimits } from '../../common/listings.ts'
-import { modes } from '../../common/ledger/modes.ts'
+import { modes, testModes } from '../../common/ledger/modes.ts'
 import { CREDIT_NOTES_SHOWN_MAX, CREDIT_NOTES_SKIPPED_MAX } from '../../common/ledger/payouts.ts'
 import type { Currency } from '../../common/money.ts'
 import { holdRefusals } from '../../common/trades.ts'
@@ -170,8 +170,8 @@ export const statementPage = z.object({
       isOpen: z.boolean(),
       lines: shape.held,
       postage: z.int().min(0).optional(),
-      /** Only if the marketplace is live, and knows whether the money was real. */
-      mode: z.enum(modes).optional(),
+      /** Only if it is known to be a test. `set_aside`: this side no longer counts it. */
+      test: z.enum(testModes).optional(),
     }),
   ),
   next: shape.cursor.nullable(),

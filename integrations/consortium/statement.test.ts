@@ -15,7 +15,7 @@ const entry = (purchaseId: string, more: Partial<StatementEntry> = {}): Statemen
 })
 
 /** We have bought p1, p2 and p3. */
-function compareWith(page: () => StatementPage, postage = 0, modes: string[] = []) {
+function compareWith(page: () => StatementPage, postage = 0, tests: string[] = []) {
   const ours = ['p1', 'p2', 'p3'].map((purchase_id, place) => {
     const lines = [{ ...line, cancelled: 0 }]
     return {
@@ -24,7 +24,7 @@ function compareWith(page: () => StatementPage, postage = 0, modes: string[] = [
       state: 'sold',
       lines,
       parcels: [{ postage }],
-      mode: modes[place],
+      test: tests[place],
     }
   })
   const books = { read: async (_: string, { after }: { after?: object }) => (after ? [] : ours) }
@@ -63,15 +63,19 @@ it('names other postage, however large, and says how much of ours is postage [U1
   )
 })
 
-it('counts no test purchase, and takes no word of the partner for that [M21]', async () => {
-  const entries = [entry('p1'), entry('p2', { mode: 'test' }), entry('p3', { mode: 'test' })]
-  const statement = await compareWith(() => ({ entries, next: null }), 0, ['test', 'live'])
-  expect([statement.ours.buying.amount, statement.theirs?.buying.amount]).toEqual([2_000, 2_000])
+it('counts no test that we have set aside, and names those that only one side knows as tests', async () => {
+  const entries = [entry('p1', { test: 'test' }), entry('p2'), entry('p3', { test: 'set_aside' })]
+  const statement = await compareWith(() => ({ entries, next: null }), 0, [
+    'set_aside',
+    'set_aside',
+  ])
+  expect([statement.ours.buying.amount, statement.theirs?.buying.amount]).toEqual([1_000, 2_000])
   expect(statement.differences).toMatchObject([
-    { purchaseId: 'p2', ours: '2 of 3-1 at 5.00 USD', theirs: 'a test: 2 of 3-1 at 5.00 USD' },
+    { purchaseId: 'p2', ours: 'a test: 2 of 3-1 at 5.00 USD', theirs: '2 of 3-1 at 5.00 USD' },
+    { purchaseId: 'p3', ours: '2 of 3-1 at 5.00 USD', theirs: 'a test: 2 of 3-1 at 5.00 USD' },
   ])
   expect(balanceText(statement, (amount) => `${amount} cents`)).toBe(
-    'By our list, we owe nord 2000 cents. That leaves out 1 test purchase.',
+    'By our list, we owe nord 1000 cents. That leaves out 2 test purchases.',
   )
 })
 

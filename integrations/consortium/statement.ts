@@ -38,7 +38,7 @@ export async function readStatementPage(
       .map((line) => ({ itemId: line.itemId, quantity: deliveredOf(line), price: line.price }))
       .filter(({ quantity }) => quantity > 0),
     postage: postageOwed(trade).reduce((sum, { postage }) => sum + postage, 0) || undefined,
-    mode: trade.mode ?? undefined,
+    test: trade.test ?? undefined,
   }))
   const last = entries.at(-1)
   const nextGroup = Number(group) + 1 < books.length ? String(Number(group) + 1) : null
@@ -58,10 +58,10 @@ async function readList(readPage: (cursor: string) => Promise<StatementPage>, si
       throw new AppError('UNAVAILABLE', { message: 'its list is far longer than ours' })
     for (const entry of page.entries.filter(({ lines, postage }) => lines.length > 0 || postage)) {
       const key = `${entry.side} ${entry.purchaseId}`
-      const { lines = [], postage: before = 0, isOpen = false, mode } = list.get(key) ?? {}
+      const { lines = [], postage: before = 0, isOpen = false, test } = list.get(key) ?? {}
       lines.push(...entry.lines)
       const postage = before + (entry.postage ?? 0)
-      const known = { isOpen: isOpen || entry.isOpen, mode: entry.mode ?? mode }
+      const known = { isOpen: isOpen || entry.isOpen, test: entry.test ?? test }
       list.set(key, { ...entry, lines, postage, ...known })
     }
   }
@@ -98,12 +98,12 @@ export async function compareStatements(
   const purchases = [...ours.values()].map((entry) => {
     return { purchaseId: entry.purchaseId, side: entry.side, ours: textOf(entry, home) }
   })
-  // Our own record decides, or a partner could call its debts a test.
-  const isReal = (key: string): boolean => ours.get(key)?.mode !== 'test'
+  // Our own record decides our totals, or a partner could call its debts a test.
+  const isCounted = (key: string): boolean => ours.get(key)?.test !== 'set_aside'
   const own = {
     ...{ partner, month, currency, currencyDecimals, purchases },
-    ours: totalsOf(ours, isReal),
-    testPurchases: [...ours.keys()].filter((key) => !isReal(key)).length,
+    ours: totalsOf(ours, isCounted),
+    testPurchases: [...ours.keys()].filter((key) => !isCounted(key)).length,
   }
   if (theirs instanceof AppError)
     return { ...own, theirs: null, problem: theirs.message, differences: [] }
@@ -112,18 +112,27 @@ export async function compareStatements(
       const [here, there] = [ours.get(key), theirs.get(key)]
       // Nobody owes anything yet.
       if (here?.isOpen !== false && there?.isOpen !== false) return []
-      const isOtherMode = here?.mode && there?.mode && here.mode !== there.mode
-      if (!isOtherMode && termsOf(here, home) === termsOf(there, home)) return []
+      const isDisputed = isOnlyTestFor(here, there) || isOnlyTestFor(there, here)
+      if (!isDisputed && termsOf(here, home) === termsOf(there, home)) return []
       return [{ purchaseId, side, ours: textOf(here, home), theirs: textOf(there, home) }]
     },
   )
-  return { ...own, theirs: totalsOf(theirs, isReal), problem: null, differences }
+  const theirTotals = totalsOf(theirs, (key) => isCounted(key) || !theirs.get(key)?.test)
+  return { ...own, theirs: theirTotals, problem: null, differences }
 }
 
-function totalsOf(list: List, isReal: (key: string) => boolean): Statement['ours'] {
-  const real = [...list].flatMap(([key, entry]) => (isReal(key) ? [entry] : []))
+/** One side has set it aside, but the other may have shipped goods, or taken real money. */
+function isOnlyTestFor(
+  one: StatementEntry | undefined,
+  other: StatementEntry | undefined,
+): boolean {
+  return one?.test === 'set_aside' && other?.test === undefined
+}
+
+function totalsOf(list: List, isCounted: (key: string) => boolean): Statement['ours'] {
+  const counted = [...list].flatMap(([key, entry]) => (isCounted(key) ? [entry] : []))
   const of = (side: Side) => {
-    const sold = real.filter((entry) => entry.side === side && !entry.isOpen)
+    const sold = counted.filter((entry) => entry.side === side && !entry.isOpen)
     const lines = sold.flatMap((entry) => entry.lines)
     const postage = sold.reduce((sum, entry) => sum + (entry.postage ?? 0), 0)
     return {
@@ -137,7 +146,7 @@ function totalsOf(list: List, isReal: (key: string) => boolean): Statement['ours
 }
 
 function textOf(entry: StatementEntry | undefined, currency: Currency): string {
-  return `${entry?.mode === 'test' ? 'a test: ' : ''}${termsOf(entry, currency)}`
+  return `${entry?.test === 'set_aside' ? 'a test: ' : ''}${termsOf(entry, currency)}`
 }
 
 function termsOf(

@@ -79,7 +79,7 @@ export type Statement = {
   readonly theirs: Readonly<Record<Side, Totals>> | null
   readonly problem: string | null
   readonly differences: readonly Difference[]
-  /** In our list, and in neither of the totals. */
+  /** Those of our list that are set aside. Our totals leave them out. */
   readonly testPurchases: number
   /** Our whole list, with those that are still held. */
   readonly purchases: readonly Omit<Difference, 'theirs'>[]

@@ -52,7 +52,7 @@ export const recordPartnerPayment = define({
   params: ofPartner.extend(paidMonth.shape),
   body: partnerPayment,
   answer: payment,
-  problems: ['ID_TAKEN'],
+  problems: ['ID_TAKEN', 'PAYOUT_REFUSED'],
 })
 
 export const getOwnLine = define({

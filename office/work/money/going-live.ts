@@ -56,7 +56,7 @@ export async function goLive(call: OfficeCall): Promise<LiveReport> {
   return await report(call)
 }
 
-/** Before a run, or its file. Only a demo pays test money out. PAYOUT_REFUSED. */
+/** Before a run, its file, or a payment for a statement. Only a demo pays test money out. PAYOUT_REFUSED. */
 export async function keepTestMoneyOut(call: OfficeCall): Promise<void> {
   const { config } = call.office
   // The groups decide, because this machine may lack the settings of the buyer servers.
@@ -174,10 +174,20 @@ export async function decideUnclear(
     if (!found) throw refusal(`${id} is not among the unclear ones. To list them: ./agora go-live`)
     if (found.isOpen) throw refusal(`Payout ${id} is still open. ${whileOpen}`)
   }
-  const decideIn = async (group: ProductGroup): Promise<void> => {
+  // The orders of one purchase have one payment, so naming one decides them all.
+  const purchases = new Set<string>()
+  const isNamed = (one: UnsortedMoney__Output): boolean => ids?.includes(idOf(one)) ?? true
+  for (const group of ids ? call.office.productGroups : []) {
+    for (const one of (await listUnclear(call, group)).items) {
+      if (one.kind === 'order' && isNamed(one)) purchases.add(one.reference)
+    }
+  }
+  const decideIn = async (group: ProductGroup, referenceStart: string): Promise<void> => {
     for (;;) {
-      const { items } = await listUnclear(call, group, partner ? `${partner}/` : '')
-      const some = items.filter((one) => !one.isOpen && (ids?.includes(idOf(one)) ?? true))
+      const { items } = await listUnclear(call, group, referenceStart)
+      const some = items.filter(
+        (one) => !one.isOpen && (isNamed(one) || purchases.has(one.reference)),
+      )
       if (some.length === 0) return
       const ofKind = (isOrder: boolean) =>
         some.filter(({ kind }) => (kind === 'order') === isOrder).map(({ id }) => ({ id, mode }))
@@ -189,7 +199,10 @@ export async function decideUnclear(
   const note = ids ? summaryOf(ids) : partner ? `sales to ${partner}` : 'all that was unclear'
   await withAuditLog(call, { action, subject: 'payouts', note }, () =>
     finishing('Some may still be unclear. To list them: ./agora go-live', async () => {
-      for (const group of call.office.productGroups) await decideIn(group)
+      for (const group of call.office.productGroups) {
+        for (const start of [partner ? `${partner}/` : '', ...purchases])
+          await decideIn(group, start)
+      }
       await sortMoney(call)
     }),
   )

@@ -10,6 +10,7 @@ import { timeOf } from '../../../roles/server/wire.ts'
 import * as requests from '../../api/money/requests.ts'
 import { checked, type OfficeCall } from '../office.ts'
 import { finishing, withAuditLog } from '../audit-log.ts'
+import { keepTestMoneyOut } from './going-live.ts'
 import { moneyAt } from './sums.ts'
 
 /** `month`: in UTC, as in 2026-03. */
@@ -44,7 +45,7 @@ export async function getStatement(call: OfficeCall, key: StatementKey): Promise
   return { ...statement, payments, paid, left: buying.amount - selling.amount - paid }
 }
 
-/** The same amount in the other direction corrects a mistake. ID_TAKEN. */
+/** The same amount in the other direction corrects a mistake. ID_TAKEN, PAYOUT_REFUSED. */
 export async function recordPartnerPayment(
   call: OfficeCall,
   key: StatementKey,
@@ -53,6 +54,7 @@ export async function recordPartnerPayment(
   const { direction, amount: size, reference } = checked(requests.partnerPayment, request)
   const { name: partner } = key
   const { month } = checked(requests.paidMonth, { month: key.month })
+  await keepTestMoneyOut(call)
   await partnerCalled(await call.office.home(), partner)
   const amount = direction === 'paid' ? size : -size
   // So it also counts once if another operator enters it, too.

@@ -12,6 +12,7 @@ import { identityOf, signRequest } from '../../../integrations/consortium/signat
 import { fetchBankFile } from '../../../office/work/money/bank-file.ts'
 import { decideUnclear, goLive } from '../../../office/work/money/going-live.ts'
 import { makeRun } from '../../../office/work/money/runs.ts'
+import { recordPartnerPayment } from '../../../office/work/money/statements.ts'
 import { readSums } from '../../../office/work/money/sums.ts'
 import { commandLineCall, type Office } from '../../../office/work/office.ts'
 import { checkLedger } from '../../../operations/audit/checks/money.ts'
@@ -102,6 +103,10 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
     for (const name of ['mock', 'testKey', 'closed'] as const) {
       await expect(paidBy(name)).rejects.toThrow('so it pays nobody')
     }
+    const payment = { direction: 'paid', amount: 900, reference: 'Transfer' } as const
+    await expect(
+      recordPartnerPayment(call('mock'), { name: 'sud', month: '2023-11' }, payment),
+    ).rejects.toThrow('so it pays nobody')
     expect((await readSums(call('mock'))).payable).toBe(0)
     await expect(goLive(call('testKey'))).rejects.toThrow('a live STRIPE_SECRET_KEY')
     const { run } = await makeRun(call('demo'))
@@ -234,10 +239,23 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
       return JSON.parse((reply as { json: string }).json)
     }
     expect(await ask('listMonth')).toMatchObject([
-      { purchase_id: 'p-live', mode: 'live', amount: 1_000 },
-      { purchase_id: 'p-test', mode: 'test', amount: 1_000 },
+      { purchase_id: 'p-live', test: null, amount: 1_000 },
+      { purchase_id: 'p-test', test: 'set_aside', amount: 1_000 },
     ])
     expect(await ask('getBalance')).toMatchObject({ selling: 1_000 })
+  })
+
+  it('the orders of one purchase are decided together, in all groups [M22]', async () => {
+    const [first, second] = [await open(), await open({ number: 2 })]
+    const { call } = officeOf(first, second)
+    // The first purchase of each group has the same id.
+    for (const group of [first, first]) await sell(group, { price: 100 })
+    await sell(second, { sellerId: 8, price: 100 })
+    const { unclear } = await goLive(call('live'))
+    expect(unclear).toHaveLength(3)
+    const ids = unclear.filter(({ sellerId }) => sellerId === 8).map(({ id }) => id)
+    const left = (await decideUnclear(call('live'), { ids }, 'test')).unclear
+    expect(left).toMatchObject([{ about: 'no payment is known for purchase p2' }])
   })
 
   it('a live marketplace holds units only for a partner that is live, too [M23]', async () => {
