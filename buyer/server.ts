@@ -89,7 +89,9 @@ const ports: Ports = {
   reservations: reservations(shop.productGroups, consortium, config.currencyDecimals, addressOf),
   payments: watched.payments,
   hosted: hosted?.payments,
-  isPaymentDown: watchAvailability(watched.payments, clock),
+  ...(config.paymentProvider === 'mock' && {
+    isPaymentDown: watchAvailability(watched.payments, clock),
+  }),
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),
   boughtTogether: createBoughtTogether(groups.products),
   tellOperator: (purchaseId, details) =>

@@ -30,25 +30,27 @@ it('purchases share one question, and do not wait if it is answered', async () =
   expect([await payment.isDown(), payment.calls]).toEqual([false, 1])
 })
 
-it('a closed port is down, and the first purchase after its return goes on', async () => {
+it('a service that has never started is down, and the first purchase after its start goes on', async () => {
   const payment = service('closed')
   expect(await after(3_000, payment.isDown())).toBe(true)
-  expect(await after(1_100, payment.isDown())).toBe(true)
-  payment.state = 'up'
-  expect(await after(500, payment.isDown())).toBe(false)
-})
-
-it('a purchase waits for a restart', async () => {
-  const payment = service('closed')
   const answer = payment.isDown()
   await vi.advanceTimersByTimeAsync(2_000)
   payment.state = 'up'
   expect(await after(1_000, answer)).toBe(false)
 })
 
-it('silence counts only once it has lasted', async () => {
-  const payment = service('silent')
-  expect(await after(10_000, payment.isDown())).toBe(false)
-  expect(await after(25_000, payment.isDown())).toBe(false)
-  expect(await after(1_000, payment.isDown())).toBe(true)
+it.each(['closed', 'silent'] as const)(
+  'a service that has become %s is down only once a reboot would be over',
+  async (state) => {
+    const payment = service('up')
+    await vi.advanceTimersByTimeAsync(60_000)
+    payment.state = state
+    expect(await after(100_000, payment.isDown())).toBe(false)
+    expect(await after(25_000, payment.isDown())).toBe(false)
+    expect(await after(1_000, payment.isDown())).toBe(true)
+  },
+)
+
+it('a first answer may be slow', async () => {
+  expect(await after(10_000, service('silent').isDown())).toBe(false)
 })

@@ -1,15 +1,18 @@
 /**
  * Finds out whether the payment service is down, before a purchase holds anything. One that has sent
- * its card without an answer must keep its cart and its units until the service is back.
+ * its card without an answer must keep its cart and its units until the service is back. That is
+ * right during a restart, because the purchase then completes, but not for hours.
  */
 import { AppError } from '../../common/errors.ts'
 import type { Payments, Ports } from './ports.ts'
-import { DRIVE_WITHIN_MS, SLOW_MS } from './timing.ts'
+import { SLOW_MS } from './timing.ts'
 
 /** A service that has answered within this time is not asked again. Nor is one that has failed. */
 const ASK_EVERY_MS = 500
-/** A purchase waits so long for a service that may only be restarting. */
-const RESTART_MS = 3_000
+/** A purchase waits so long for a service that may be starting together with this server. */
+const START_MS = 3_000
+/** For so long, a service that has stopped answering may only be restarting, with its machine. */
+const REBOOT_MS = 120_000
 /** No purchase has this id. */
 const REFERENCE = 'availability'
 
@@ -21,13 +24,17 @@ type Look = {
   isRefused: boolean
 }
 
-/** Returns `isPaymentDown` of Ports. */
+/** Returns `isPaymentDown` of Ports. It begins to ask at once. */
 export function watchAvailability(
   payments: Pick<Payments, 'getPayment'>,
   clock: Ports['clock'],
 ): () => Promise<boolean> {
-  let answeredAtMs = Number.NEGATIVE_INFINITY
-  let current: Look | undefined
+  let answeredAtMs: number | undefined
+  let current: Look | undefined = beginLook()
+
+  function beginLook(): Look {
+    return { sinceMs: clock.steadyMs(), answered: askUntilAnswered(), isRefused: false }
+  }
 
   async function askUntilAnswered(): Promise<void> {
     for (; ; await clock.sleep(ASK_EVERY_MS)) {
@@ -44,15 +51,12 @@ export function watchAvailability(
   }
 
   return async () => {
-    if (clock.steadyMs() - answeredAtMs < ASK_EVERY_MS) return false
-    current ??= { sinceMs: clock.steadyMs(), answered: askUntilAnswered(), isRefused: false }
+    if (answeredAtMs !== undefined && clock.steadyMs() - answeredAtMs < ASK_EVERY_MS) return false
+    current ??= beginLook()
     const look = current
-    const ageMs = (): number => clock.steadyMs() - look.sinceMs
-    await Promise.race([look.answered, clock.sleep(SLOW_MS)])
-    if (look.isRefused) {
-      await Promise.race([look.answered, clock.sleep(Math.max(0, RESTART_MS - ageMs()))])
-    }
-    // A service that is silent may only be slow, until it has been so for longer than a purchase waits.
-    return current === look && (look.isRefused || ageMs() > DRIVE_WITHIN_MS)
+    const isUnheard = answeredAtMs === undefined
+    await Promise.race([look.answered, clock.sleep(isUnheard ? START_MS : SLOW_MS)])
+    if (current !== look) return false
+    return (isUnheard && look.isRefused) || clock.steadyMs() - look.sinceMs > REBOOT_MS
   }
 }
