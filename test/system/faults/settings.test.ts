@@ -41,7 +41,7 @@ function run(folder: string, shell: Settings, words: readonly string[]): Promise
 
 describe('under up', needs(linux), () => {
   const home = folderForAll()
-  const ofShell = { PAYMENT_APPROVAL_RATE: '1', SESSIONS_MAX: '7' }
+  const ofShell = { PAYMENT_APPROVAL_RATE: '1', SESSIONS_MAX: '7', PUBLIC: 'no' }
   const [oldKey, newKey] = ['the-first-key-of-the-feed', 'the-second-key-of-the-feed']
   const mailServer = createServer()
   let settings: Settings = {
