@@ -46,8 +46,8 @@ export type PartsGate = {
    * group's majority anyway. Throws or rejects with UNAVAILABLE if the part must not be used.
    */
   expectationFor(call: GatedCall, deadline: Deadline): string | Promise<string>
-  /** A part has refused a call that expected something else of it. */
-  doubt(): void
+  /** A part has refused what a call expected of it. Resolves when the parts are compared again. */
+  doubt(deadline: Deadline): Promise<void>
 }
 
 export type GatedCall = { readonly part: string; readonly rpc: string; readonly isLocal: boolean }
@@ -68,14 +68,18 @@ export function createGroupClient<Definition extends ServiceDefinition>(
     return deadline.older ? olderReads.run(call, deadline, deadline.older) : call(deadline)
   }
   const sendGated = async (rpc: string, request: never, deadline: Deadline): Promise<unknown> => {
+    const call = { part, rpc, isLocal: needsNoMajority(rpc, request, deadline) }
+    const expected = gate?.expectationFor(call, deadline)
+    const expects = expected instanceof Promise ? await expected : expected
     try {
-      const call = { part, rpc, isLocal: needsNoMajority(rpc, request, deadline) }
-      const expected = gate?.expectationFor(call, deadline)
-      const expects = expected instanceof Promise ? await expected : expected
       return await send(rpc, request, { ...deadline, expects })
     } catch (error) {
-      if (error instanceof AppError && error.details.isOtherPart) gate?.doubt()
-      throw error
+      if (!(error instanceof AppError && error.details.isOtherPart)) throw error
+      // A server that was idle during a restore learns the marketplace's new id only now.
+      await gate?.doubt(deadline)
+      const renewed = await gate?.expectationFor(call, deadline)
+      if (renewed === expects) throw error
+      return await send(rpc, request, { ...deadline, expects: renewed })
     }
   }
   const rpcs = Object.keys(serviceDefinition).map((name) => [

@@ -56,8 +56,12 @@ export class PartsWatch implements PartsGate {
     return this.#now(part, rpc) ?? (isLocal ? '' : this.#awaited(part, rpc, deadline))
   }
 
-  doubt(): void {
+  async doubt(deadline: Deadline): Promise<void> {
     this.#lookAfter(LOOK_AGAIN_MS)
+    const timeout = AbortSignal.timeout(
+      Math.ceil(Math.min(remainingMs(deadline, Date.now()), TIMEOUT_MS)),
+    )
+    await unlessAborted(Promise.resolve(this.#looking), timeout).catch(() => undefined)
   }
 
   /** Records the progress once more, so that a copy from before this moment counts as older. */
