@@ -2,8 +2,9 @@
  * Takes one backup into the store: copies the marketplace into a file, reads that file as a restore
  * would, and seals it on its way to the store. Older backups are deleted only after all of that.
  */
+import { readdirSync, rmSync } from 'node:fs'
 import { readdir, rm } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { seal } from '../sealed/archive.ts'
 import { carriedBy } from '../sealed/carried.ts'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
@@ -59,6 +60,9 @@ export async function takeBackup(
   const { config, store, marketplace, signal } = job
   const cluster = await withPresentMembers(job.cluster)
   const path = await freeWorkFile(cluster)
+  // A process that stops does not wait for this function, and the file is not encrypted.
+  const removeAtExit = (): void => removeWorkFile(path)
+  process.once('exit', removeAtExit)
   try {
     const { totals, sizeBytes } = await fromAnyMember((failures) =>
       copyInto(path, { cluster, signal }, failures),
@@ -81,6 +85,17 @@ export async function takeBackup(
     throw new AppError('UNAVAILABLE', { message, cause })
   } finally {
     await rm(path, { force: true })
+    process.off('exit', removeAtExit)
+  }
+}
+
+/** Also its draft. What cannot be removed now is removed before the next backup. */
+function removeWorkFile(path: string): void {
+  try {
+    const own = readdirSync(dirname(path)).filter((name) => name.startsWith(basename(path)))
+    for (const name of own) rmSync(join(dirname(path), name), { force: true })
+  } catch {
+    // The exit code must stay what it is.
   }
 }
 
