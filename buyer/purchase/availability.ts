@@ -11,7 +11,7 @@ import { SLOW_MS } from './timing.ts'
 const ASK_EVERY_MS = 500
 /** A purchase waits so long for a service that may be starting together with this server. */
 const START_MS = 3_000
-/** For so long, a service that has stopped answering may only be restarting, with its machine. */
+/** A service that has stopped answering gets this long for a reboot of its machine. */
 const REBOOT_MS = 120_000
 /** No purchase has this id. */
 const REFERENCE = 'availability'

@@ -89,7 +89,7 @@ export async function takeBackup(
   }
 }
 
-/** Also its draft. What cannot be removed now is removed before the next backup. */
+/** Removes the file and its draft. If that fails, the next backup removes them. */
 function removeWorkFile(path: string): void {
   try {
     const own = readdirSync(dirname(path)).filter((name) => name.startsWith(basename(path)))
