@@ -20,6 +20,11 @@ const stateSchema = z.object({
   isOnDataDisk: z.boolean(),
   /** What has gone wrong at the last try, in sentences. */
   problem: z.string().optional(),
+  /** Why the last changes could not be sent, in sentences. */
+  changesProblem: z.string().optional(),
+  /** The same for the pictures of a bucket, and how many of them the store lacks. */
+  picturesProblem: z.string().optional(),
+  picturesWaiting: z.number().optional(),
 })
 
 export type BackupsState = z.infer<typeof stateSchema>
