@@ -29,6 +29,7 @@ const FIRST_RANGE_BYTES = 2 ** 18
 /** A request may take 20 s, and as long as its bytes take at 80 kbit/s. */
 const usualLimits = { waitMs: 20_000, bytesPerSecond: 10_000 }
 const ATTEMPTS = 4
+const PAGE_NAMES = 1_000
 
 export function openBucketStore(config: BucketConfig, options: BucketStoreOptions): BackupStore {
   const { signal = new AbortController().signal, retryMs = 500, limits = usualLimits } = options
@@ -67,13 +68,21 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
     }
   }
 
-  async function list(): Promise<StoredFile[]> {
-    const found = await call((s3) => s3.listObjects('/', 'agora-'))
+  async function list(prefix = 'agora-', after = ''): Promise<StoredFile[]> {
+    const files: StoredFile[] = []
+    for (;;) {
+      const last = files.at(-1)?.name ?? after
+      const start = last === '' ? {} : { 'start-after': last }
+      const page = await call((s3) => s3.listObjects('/', prefix, PAGE_NAMES, start))
+      if (page === null) throw failure({ status: 404, serviceCode: 'NoSuchBucket' })
+      files.push(...page.map(({ Key: name, Size: sizeBytes }) => ({ name, sizeBytes })))
+      if (page.length < PAGE_NAMES) break
+    }
     // Some stores list a missing bucket as an empty one.
-    if (found === null || (found.length === 0 && !(await call((s3) => s3.bucketExists())))) {
+    if (files.length === 0 && !(await call((s3) => s3.bucketExists()))) {
       throw failure({ status: 404, serviceCode: 'NoSuchBucket' })
     }
-    return found.map(({ Key: name, Size: sizeBytes }) => ({ name, sizeBytes }))
+    return files
   }
 
   async function* read(name: string): AsyncGenerator<Uint8Array> {
@@ -87,7 +96,19 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
   async function write(name: string, chunks: Chunks, aboutBytes: number): Promise<void> {
     const hash = createHash('sha256')
     const partBytes = Math.max(PART_BYTES, Math.ceil(aboutBytes / PARTS_MAX))
-    const etag = await upload(name, inParts(hashing(hash, chunks), partBytes))
+    const parts = inParts(hashing(hash, chunks), partBytes)
+    const { value: first } = await parts.next()
+    if (first?.isLast) {
+      const headers = { 'content-md5': createHash('md5').update(first.bytes).digest('base64') }
+      const put = (s3: S3mini) =>
+        s3.putObject(name, first.bytes, undefined, undefined, headers as never)
+      return void (await call(put, first.bytes.length))
+    }
+    async function* all(): Chunks {
+      if (first) yield first.bytes
+      for await (const { bytes } of parts) yield bytes
+    }
+    const etag = await upload(name, all())
     if ((await call((s3) => s3.getEtag(name))) === etag) return
     // Stores that encrypt with keys of their own have other ETags.
     if ((await sha256Of(read(name))) === hash.digest('hex')) return
@@ -126,7 +147,7 @@ export function openBucketStore(config: BucketConfig, options: BucketStoreOption
   }
 
   const removeUnfinished: BackupStore['removeUnfinished'] = async (isAbandoned) => {
-    const listed = await call((s3) => s3.listMultipartUploads('/', '', 'GET', { prefix: 'agora-' }))
+    const listed = await call((s3) => s3.listMultipartUploads('/', '', 'GET'))
     const { Upload = [] } = Object(Object(listed).ListMultipartUploadsResult ?? listed)
     for (const { Key, UploadId } of [Upload].flat()) {
       if (isAbandoned(Key)) await call((s3) => s3.abortMultipartUpload(Key, UploadId))
@@ -150,13 +171,16 @@ async function readRange(s3: S3mini, name: string, from: number, length: number)
 }
 
 /** All parts share one buffer, so each is valid only until the next is asked for. */
-async function* inParts(chunks: Chunks, partBytes: number): AsyncGenerator<Uint8Array> {
+async function* inParts(
+  chunks: Chunks,
+  partBytes: number,
+): AsyncGenerator<{ bytes: Buffer; isLast: boolean }, void> {
   const part = Buffer.allocUnsafe(partBytes)
   let filled = 0
   for await (const chunk of chunks) {
     for (let at = 0; at < chunk.length; ) {
       if (filled === partBytes) {
-        yield part
+        yield { bytes: part, isLast: false }
         filled = 0
       }
       const piece = chunk.subarray(at, at + partBytes - filled)
@@ -165,5 +189,5 @@ async function* inParts(chunks: Chunks, partBytes: number): AsyncGenerator<Uint8
       at += piece.length
     }
   }
-  yield part.subarray(0, filled)
+  yield { bytes: part.subarray(0, filled), isLast: true }
 }

@@ -1,7 +1,7 @@
 /** Keeps backups in a folder, such as that of another disk or a share. */
 import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
-import { open, readdir, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { open, opendir, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { AppError, messageOf } from '../../../common/errors.ts'
 import { hashing, sha256Of } from '../checksums.ts'
@@ -9,6 +9,8 @@ import type { StoredFile } from './names.ts'
 import type { BackupStore } from './store.ts'
 
 const draftEnding = /\.\d+\.new$/
+const NAMES_AT_ONCE = 1_024
+const STATS_AT_ONCE = 64
 
 /** It never creates the folder: one that is missing may be a disk that is not mounted. */
 export function openFolderStore(folder: string): BackupStore {
@@ -23,13 +25,34 @@ export function openFolderStore(folder: string): BackupStore {
     throw failure(isMissing ? 'it does not exist' : messageOf(error), error)
   }
 
-  async function files(): Promise<StoredFile[]> {
+  /** There can be 500,000 names, so only the wanted ones are kept in memory. */
+  async function namesWhere(isWanted: (name: string) => boolean): Promise<string[]> {
+    const names: string[] = []
+    for await (const { name } of await opendir(folder, { bufferSize: NAMES_AT_ONCE })) {
+      if (isWanted(name)) names.push(name)
+    }
+    return names.sort()
+  }
+
+  async function fileNamed(name: string): Promise<StoredFile[]> {
+    try {
+      const about = await stat(join(folder, name))
+      return about.isFile() ? [{ name, sizeBytes: about.size }] : []
+    } catch (error) {
+      // Another machine has deleted it meanwhile.
+      if (Object(error).code === 'ENOENT') return []
+      throw error
+    }
+  }
+
+  async function list(prefix = 'agora-', after = ''): Promise<StoredFile[]> {
+    const names = await namesWhere(
+      (name) => name.startsWith(prefix) && name > after && !draftEnding.test(name),
+    )
     const found: StoredFile[] = []
-    for (const name of await readdir(folder)) {
-      if (!name.startsWith('agora-')) continue
-      // Another machine may have deleted it meanwhile.
-      const about = await stat(join(folder, name)).catch(() => undefined)
-      if (about?.isFile()) found.push({ name, sizeBytes: about.size })
+    for (let at = 0; at < names.length; at += STATS_AT_ONCE) {
+      const files = await Promise.all(names.slice(at, at + STATS_AT_ONCE).map(fileNamed))
+      found.push(...files.flat())
     }
     return found
   }
@@ -53,16 +76,15 @@ export function openFolderStore(folder: string): BackupStore {
   }
 
   const removeUnfinished: BackupStore['removeUnfinished'] = async (isAbandoned) => {
-    for (const { name } of await files()) {
-      if (draftEnding.test(name) && isAbandoned(name.replace(draftEnding, ''))) {
-        await rm(join(folder, name), { force: true })
-      }
+    for (const draft of await namesWhere((name) => draftEnding.test(name))) {
+      if (isAbandoned(draft.replace(draftEnding, '')))
+        await rm(join(folder, draft), { force: true })
     }
   }
 
   return {
     place,
-    list: () => files().catch(explain),
+    list: (...which) => list(...which).catch(explain),
     async *read(name) {
       try {
         yield* createReadStream(join(folder, name))

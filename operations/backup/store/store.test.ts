@@ -49,6 +49,18 @@ describe.each([
     await expect(buffer(store.read('agora-a'))).rejects.toMatchObject({ code: 'UNAVAILABLE' })
   })
 
+  it('lists the names with a prefix that follow a name, in their order', async () => {
+    const { store, leaveUnfinished } = await open()
+    for (const name of ['changes-3', 'agora-a', 'changes-1', 'changes-2', 'picture-a']) {
+      await put(store, name, randomBytes(10))
+    }
+    leaveUnfinished('changes-4')
+    const names = async (...which: string[]) => (await store.list(...which)).map(({ name }) => name)
+    expect(await names()).toEqual(['agora-a'])
+    expect(await names('changes-')).toEqual(['changes-1', 'changes-2', 'changes-3'])
+    expect(await names('changes-', 'changes-1')).toEqual(['changes-2', 'changes-3'])
+  })
+
   it('has nothing of a write that is interrupted', async () => {
     const { store, unfinished } = await open()
     async function* chunks() {
@@ -63,8 +75,8 @@ describe.each([
   it('frees only the unfinished writes that it is told to', async () => {
     const { store, leaveUnfinished, unfinished } = await open()
     await put(store, 'agora-a', randomBytes(10))
-    for (const name of ['agora-a', 'agora-b']) leaveUnfinished(name)
-    await store.removeUnfinished((name) => name === 'agora-a')
+    for (const name of ['agora-a', 'agora-b', 'changes-1', 'picture-a']) leaveUnfinished(name)
+    await store.removeUnfinished((name) => name !== 'agora-b')
     expect(unfinished()).toEqual(['agora-b'])
     expect(await buffer(store.read('agora-a'))).toHaveLength(10)
   })
@@ -83,10 +95,25 @@ describe.each([
 })
 
 describe('a bucket', () => {
+  it('is sent a small file in one request', async () => {
+    const { s3, store } = await inBucket()
+    await put(store, 'changes-1', randomBytes(5 * MiB))
+    expect(s3.calls).toEqual(['PUT'])
+  })
+
+  it('is listed page by page', async () => {
+    const { s3, store } = await inBucket()
+    const names = Array.from({ length: 2_500 }, (_, place) => `changes-${10_000 + place}`)
+    for (const name of names) s3.objects.set(name, { bytes: Buffer.alloc(1), etag: '' })
+    const listed = await store.list('changes-', 'changes-10099')
+    expect(listed.map(({ name }) => name)).toEqual(names.slice(100))
+    expect(s3.calls).toEqual(['list', 'list', 'list'])
+  })
+
   it('is sent larger parts where 10,000 would not do', async () => {
     const { s3, store } = await inBucket()
-    await put(store, 'agora-a', randomBytes(11 * MiB), 200e9)
-    expect(s3.calls).toEqual(['begin', 'part', 'complete', 'HEAD'])
+    await put(store, 'agora-a', randomBytes(11 * MiB), 54e9)
+    expect(s3.calls).toEqual(['begin', 'part', 'part', 'complete', 'HEAD'])
   })
 
   it('is asked again for only the part that has failed', async () => {
@@ -112,7 +139,7 @@ describe('a bucket', () => {
   it('whose checksum is of another kind is read back', async () => {
     const { s3, store } = await inBucket()
     s3.onStored = (object) => Object.assign(object, { etag: 'encrypted' })
-    await put(store, 'agora-a', randomBytes(10))
+    await put(store, 'agora-a', randomBytes(6 * MiB))
     expect(s3.calls.at(-1)).toBe('GET')
     expect(s3.objects.size).toBe(1)
   })
@@ -120,7 +147,7 @@ describe('a bucket', () => {
   it('keeps no file that it has damaged', async () => {
     const { s3, store } = await inBucket()
     s3.onStored = (object) => Object.assign(object, { etag: 'other', bytes: randomBytes(10) })
-    await expect(put(store, 'agora-a', randomBytes(10))).rejects.toThrow(
+    await expect(put(store, 'agora-a', randomBytes(6 * MiB))).rejects.toThrow(
       'has other bytes in the bucket',
     )
     expect(s3.objects.size).toBe(0)
@@ -137,7 +164,7 @@ describe('a bucket', () => {
     s3.refusal = () => [status, code]
     await expect(store.list()).rejects.toThrow(message)
     await expect(put(store, 'agora-a', randomBytes(10))).rejects.toThrow(message)
-    expect(s3.calls).toEqual(['list', 'begin'])
+    expect(s3.calls).toEqual(['list', 'PUT'])
   })
 })
 

@@ -6,12 +6,16 @@ import type { StoredFile } from './names.ts'
 export type BackupStore = {
   /** For messages: `the bucket …` or `the folder …`. */
   readonly place: string
-  /** The files whose names begin with `agora-`. */
-  list(): Promise<StoredFile[]>
+  /**
+   * The files whose names begin with `prefix` (default: `agora-`) and sort after `after`, in the
+   * order of their names.
+   */
+  list(prefix?: string, after?: string): Promise<StoredFile[]>
   read(name: string): Chunks
   /**
    * The file gets its name only when it is whole, and the stored checksum is then compared. An error
-   * of `chunks` is passed on as it is. `aboutBytes` may be off by a few percent.
+   * of `chunks` is passed on as it is. `aboutBytes` may be off by a few percent. A file of up
+   * to 5 MiB takes one request.
    */
   write(name: string, chunks: Chunks, aboutBytes: number): Promise<void>
   remove(name: string): Promise<void>

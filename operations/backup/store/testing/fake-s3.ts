@@ -6,7 +6,17 @@ import { onTestFinished } from 'vitest'
 import type { BucketConfig } from '../../../../platform/object-store/s3-client.ts'
 import { listenLocally } from '../../../../platform/testing/listen.ts'
 
-type Call = 'list' | 'uploads' | 'begin' | 'part' | 'complete' | 'abort' | 'GET' | 'HEAD' | 'DELETE'
+type Call =
+  | 'list'
+  | 'uploads'
+  | 'begin'
+  | 'part'
+  | 'complete'
+  | 'abort'
+  | 'PUT'
+  | 'GET'
+  | 'HEAD'
+  | 'DELETE'
 
 export type FakeS3 = {
   readonly config: BucketConfig
@@ -67,14 +77,28 @@ async function answer(
   const parts = s3.uploads.get(key) ?? []
   const object = s3.objects.get(key)
   switch (call) {
-    case 'list':
+    case 'list': {
+      const after = searchParams.get('continuation-token') ?? searchParams.get('start-after') ?? ''
+      const names = [...s3.objects.keys()]
+        .filter((name) => name.startsWith(searchParams.get('prefix') ?? '') && name > after)
+        .sort()
+      const page = names.slice(0, 1_000)
       return xml('ListBucketResult', [
-        '<IsTruncated>false</IsTruncated>',
-        ...[...s3.objects].map(
-          ([name, { bytes }]) =>
-            `<Contents><Key>${name}</Key><Size>${bytes.length}</Size></Contents>`,
+        `<IsTruncated>${names.length > page.length}</IsTruncated>`,
+        names.length > page.length
+          ? `<NextContinuationToken>${page.at(-1)}</NextContinuationToken>`
+          : '',
+        ...page.map(
+          (name) =>
+            `<Contents><Key>${name}</Key><Size>${s3.objects.get(name)?.bytes.length}</Size></Contents>`,
         ),
       ])
+    }
+    case 'PUT':
+      if (request.headers['content-md5'] !== md5(body).toString('base64'))
+        return refuse(400, 'BadDigest')
+      s3.objects.set(key, { bytes: body, etag: md5(body).toString('hex') })
+      return response.end()
     case 'uploads':
       return xml(
         'ListMultipartUploadsResult',
