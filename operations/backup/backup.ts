@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { constants } from 'node:os'
 import process from 'node:process'
 import { AppError, errorTable } from '../../common/errors.ts'
+import type { Positions } from '../../common/positions.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { isHalt } from '../../replication/halt/halt.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -19,7 +20,7 @@ import { BackupWriter, formatVersion, type Header, type Totals } from './file.ts
 import { callAllGroups } from './group-calls.ts'
 import { secretMarkOf } from './lost-time.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
-import { takeSnapshots } from './snapshots.ts'
+import { type Snapshots, takeSnapshots } from './snapshots.ts'
 
 const haltedAdvice = 'To copy the data as it is before that entry: ./agora backup --salvage FILE'
 
@@ -95,8 +96,17 @@ export async function copyAll(
     opened.push(...copies)
     await allReady(copies)
     const secretMark = secretMarkOf(cluster)
-    await writeGroups(writer, copies, { takenAt, currency, currencyDecimals, secretMark })
-    for await (const payments of inBatches(snapshots.payments)) await writer.write({ payments })
+    const positions = positionsOf(snapshots)
+    await writeGroups(writer, copies, {
+      takenAt,
+      currency,
+      currencyDecimals,
+      secretMark,
+      positions,
+    })
+    for await (const payments of inBatches(snapshots.ledger.payments)) {
+      await writer.write({ payments })
+    }
     return snapshots.pausedMs
   } catch (error) {
     if (error instanceof MemberFailed) throw error
@@ -105,6 +115,14 @@ export async function copyAll(
     throw new AppError(error.code, { message: `${error.message}\n${advice}`, cause: error })
   } finally {
     for (const one of opened) one.close()
+  }
+}
+
+function positionsOf({ groups, ledger: { records } }: Snapshots): Positions | undefined {
+  if (records === undefined) return undefined
+  return {
+    ...Object.fromEntries(groups.map(({ of, index }) => [of.group, index])),
+    ledger: records,
   }
 }
 
@@ -118,7 +136,7 @@ export async function adviceOnGroups(cluster: Cluster): Promise<string> {
 export async function writeGroups(
   writer: BackupWriter,
   groups: readonly GroupRows[],
-  about: Pick<Header, 'takenAt' | 'currency' | 'currencyDecimals' | 'secretMark' | 'salvaged'>,
+  about: Omit<Header, 'format' | 'version' | 'id' | 'stateVersion' | 'stateVersions' | 'tables'>,
 ): Promise<void> {
   await writer.write({
     format: 'agora backup',

@@ -30,6 +30,13 @@ export type GroupRows = {
   rows(): AsyncGenerator<RowsLine>
 }
 
+/** A restore leaves these out, but the commands that follow a backup depend on them. */
+const replayTables: readonly string[] = ['clock', 'group_time', 'group_date', 'group_version']
+
+function isBackedUp(table: TableShape): boolean {
+  return isRestored(table) || replayTables.includes(table.name)
+}
+
 /** Without `exportId`, any export will do that has at least this index. */
 type Wanted = Pick<GroupSnapshot, 'member' | 'index' | 'stateVersion'> & {
   readonly of: Pick<GroupSnapshot['of'], 'group' | 'kind'>
@@ -95,7 +102,7 @@ export class GroupCopy implements GroupRows {
   async *rows(): AsyncGenerator<RowsLine> {
     let firstChunk = 0
     for (const table of this.#tables) {
-      if (isRestored(table)) yield* this.#rowsOf(table, firstChunk)
+      if (isBackedUp(table)) yield* this.#rowsOf(table, firstChunk)
       firstChunk += table.chunks.length
     }
   }

@@ -10,13 +10,14 @@ import { dirname } from 'node:path'
 import process from 'node:process'
 import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
+import type { Positions } from '../../common/positions.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import type { TableShape } from '../../replication/transfer/export-files.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import type { ReplicaGroup } from '../cluster/plan.ts'
 import type { Row } from './lines.ts'
 
-export const formatVersion = 2
+export const formatVersion = 3
 
 export type Header = {
   readonly format: 'agora backup'
@@ -34,6 +35,11 @@ export type Header = {
   readonly secretMark?: string
   /** Only if its parts are not of one moment: that of each group, ISO 8601. */
   readonly salvaged?: Readonly<Partial<Record<ReplicaGroup['name'], string>>>
+  /**
+   * Of all parts, so that changes can follow. Formats 1 and 2 have none. Neither has a salvage, or a
+   * backup whose payment service does not count its records.
+   */
+  readonly positions?: Positions | undefined
   readonly tables: Readonly<Partial<Record<ReplicaGroup['name'], readonly TableShape[]>>>
 }
 

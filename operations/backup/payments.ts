@@ -2,6 +2,7 @@
 import { type FileHandle, open, rm } from 'node:fs/promises'
 import { json } from 'node:stream/consumers'
 import type { Readable } from 'node:stream'
+import type { AxiosResponse } from 'axios'
 import { AppError, messageOf } from '../../common/errors.ts'
 import { API_KEY_HEADER } from '../../payment-soap/client.ts'
 import { paymentTls } from '../../payment-soap/config.ts'
@@ -17,6 +18,12 @@ const timeoutMs = 10_000
 const silenceMaxMs = 60_000
 /** Payments and their refunds. */
 const batchMax = 200
+
+export type LedgerSnapshot = {
+  readonly payments: AsyncIterable<ListedPayment>
+  /** The ledger's position. A running payment service of 0.5.0 does not name it. */
+  readonly records: number | undefined
+}
 
 /** For a line of a backup, and for a request when they are restored. */
 export async function* inBatches(
@@ -51,7 +58,7 @@ export class PaymentLedger {
   async open(
     timeout = timeoutMs,
   ): Promise<{ readonly payments: Promise<readonly ListedPayment[]> }> {
-    const read = json(await this.#fetch(timeout)) as Promise<{
+    const read = json((await this.#fetch(timeout)).data) as Promise<{
       readonly payments: readonly ListedPayment[]
     }>
     const payments = this.#asked(read).then((ledger) => ledger.payments)
@@ -64,11 +71,9 @@ export class PaymentLedger {
    * Like open(), but the payments wait on the disk instead of in memory, until they are read or this
    * is closed. The file loses its name `path` at once, so it ends with the process.
    */
-  async openOnDisk(
-    path: string,
-    timeout: number,
-  ): Promise<{ readonly payments: AsyncIterable<ListedPayment> }> {
-    const answer = await this.#fetch(timeout)
+  async openOnDisk(path: string, timeout: number): Promise<LedgerSnapshot> {
+    const { data: answer, headers } = await this.#fetch(timeout)
+    const records = headers['agora-records']
     const save = async (): Promise<FileHandle> => {
       const file = await open(path, 'wx+', 0o600)
       this.#files.push(file)
@@ -88,7 +93,7 @@ export class PaymentLedger {
       const chunks = (await saved).createReadStream({ start: 0, autoClose: false })
       yield* innerObjects(chunks) as AsyncIterable<ListedPayment>
     }
-    return { payments: payments() }
+    return { payments: payments(), records: records === undefined ? undefined : Number(records) }
   }
 
   /** Repeating it is harmless. Rejects with an AppError. */
@@ -102,9 +107,9 @@ export class PaymentLedger {
     for (const file of this.#files) file.close().catch(() => undefined)
   }
 
-  async #fetch(timeout: number): Promise<Readable> {
+  #fetch(timeout: number): Promise<AxiosResponse<Readable>> {
     const options = { headers: this.#headers, responseType: 'stream', timeout } as const
-    return (await this.#asked(this.#client.http.get<Readable>(this.#url, options))).data
+    return this.#asked(this.#client.http.get<Readable>(this.#url, options))
   }
 
   async #asked<T>(answer: Promise<T>): Promise<T> {

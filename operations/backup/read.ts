@@ -6,12 +6,14 @@ import { createReadStream, statSync } from 'node:fs'
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
 import { z } from 'zod'
+import { assert } from '../../common/assert.ts'
 import { JSON_DEPTH_MAX, jsonIn, nestsDeeperThan } from '../../common/json.ts'
 import { refuseNewer } from '../../common/newer-data.ts'
 import { listedPayment } from '../../payment-soap/ledger-copy.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { formatVersion, type Header, type Line, type RowsLine, type Totals } from './file.ts'
 import { LineTooLong, linesOf } from './lines.ts'
+import { marketplacesIn } from './lost-time.ts'
 
 /** No replica takes a larger message. The largest rows are pictures, with 512 KiB. */
 const LINE_MAX_MIB = 4
@@ -38,6 +40,7 @@ const headerShape = z.object({
   currency: z.string().regex(/^[A-Z]{3}$/),
   currencyDecimals: z.int().min(0).max(9).optional(),
   salvaged: z.record(groupName, z.iso.datetime()).optional(),
+  positions: z.record(z.string(), count).optional(),
   tables: z.record(groupName, z.array(table)).refine((all) => all.customers && all.products),
 })
 // The elements are checked one by one: a library would collect a million complaints first.
@@ -72,6 +75,27 @@ export async function* readBackup(path: string, { isOwn = false } = {}): AsyncGe
     throw new UsageError(`${path} is damaged, or no backup of Agora: ${reasonOf(error, number)}.`)
   }
   if (!body?.isComplete) throw new UsageError(`${path} is no complete backup of Agora.`)
+}
+
+/**
+ * Reads a file that this process has just written, as a restore would. `lineage` has the ids that the
+ * marketplace has had, oldest first. It is empty if the customers group is not bound.
+ */
+export async function validateOwn(
+  path: string,
+  signal: AbortSignal,
+): Promise<{ readonly header: Header; readonly lineage: string[] }> {
+  let header: Header | undefined
+  let lineage: string[] = []
+  for await (const line of readBackup(path, { isOwn: true })) {
+    signal.throwIfAborted()
+    if ('format' in line) header = line
+    else if (header !== undefined && 'rows' in line && line.group === 'customers') {
+      lineage = marketplacesIn(header, line)[0] ?? lineage
+    }
+  }
+  assert(header !== undefined, 'a backup begins with its header')
+  return { header, lineage }
 }
 
 /** Throws the error again unless the file is to blame. */

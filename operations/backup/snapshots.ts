@@ -11,11 +11,11 @@ import { randomUUID } from 'node:crypto'
 import { assert } from '../../common/assert.ts'
 import { AppError, errorTable } from '../../common/errors.ts'
 import type { Member } from '../../common/host-port.ts'
-import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { isHalt } from '../../replication/halt/halt.ts'
 import type { BegunExport } from '../../replication/transfer/exports.ts'
 import type { Failures } from './any-member.ts'
 import type { GroupCalls } from './group-calls.ts'
+import type { LedgerSnapshot } from './payments.ts'
 
 /** An export that this member is making. */
 export type GroupSnapshot = BegunExport & Chosen
@@ -24,14 +24,14 @@ type Chosen = { readonly of: GroupCalls; readonly member: Member; readonly state
 
 export type Snapshots = {
   readonly groups: readonly GroupSnapshot[]
-  readonly payments: AsyncIterable<ListedPayment>
+  readonly ledger: LedgerSnapshot
   readonly pausedMs: number
 }
 
 type Sources = {
   /** Customers first. */
   readonly groups: readonly GroupCalls[]
-  readonly ledger: { open(timeoutMs: number): Promise<Pick<Snapshots, 'payments'>> }
+  readonly ledger: { open(timeoutMs: number): Promise<LedgerSnapshot> }
   /** These members are not asked again. */
   readonly failures?: Failures
 }
@@ -133,11 +133,11 @@ async function tryOnce(
   try {
     const first = await snapshotOf(customers, { pause })
     index = first.index
-    const [others, { payments }] = await Promise.all([
+    const [others, opened] = await Promise.all([
       Promise.all(products.map((one) => snapshotOf(one))),
       ledger.open(pauseMaxMs),
     ])
-    taken = { groups: [first, ...others], payments }
+    taken = { groups: [first, ...others], ledger: opened }
     pausedMs = performance.now() - startedAtMs
   } finally {
     hasLeak = await endPause(customers.of, { pauseId: pause.id, index })

@@ -23,7 +23,7 @@ type RowsCommand = {
 export async function* rowsCommands(path: string, backupId: string): AsyncGenerator<RowsCommand> {
   const numbers = new Map<string, number>()
   for await (const line of readBackup(path)) {
-    if (!('rows' in line)) continue
+    if (!('rows' in line) || !isRestored({ name: line.table })) continue
     const { group, table, rows } = line
     const number = numbers.get(`${group}.${table}`) ?? 0
     numbers.set(`${group}.${table}`, number + 1)

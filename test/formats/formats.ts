@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { detailNames } from '../../common/item-details.ts'
 import { memberId } from '../../common/member.ts'
+import { pieceSchema, pieceVersion } from '../../operations/backup/changes/piece.ts'
 import { formatVersion as backupVersion } from '../../operations/backup/file.ts'
 import { manifestSchema, sealedVersion } from '../../operations/backup/sealed/archive.ts'
 import { directoryVersion } from '../../operations/cluster/directory.ts'
@@ -83,6 +84,13 @@ export const formats: Readonly<Record<string, Format>> = {
   sealed: {
     version: sealedVersion,
     shape: [JSON.stringify(z.toJSONSchema(manifestSchema))],
+  },
+  changes: {
+    version: pieceVersion,
+    shape: [
+      JSON.stringify(z.toJSONSchema(pieceSchema)),
+      ...typesIn('operations/backup/changes/piece.ts', /^PieceLine$/),
+    ],
   },
   ledger: { version: ledgerVersion, shape: typesIn('payment-soap/records.ts', /^Line|Record$/) },
   till: {

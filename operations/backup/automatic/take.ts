@@ -15,7 +15,6 @@ import type { BackupStore } from '../store/store.ts'
 import { isAbandoned, surplusBackups } from '../store/thin.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { withPresentMembers } from '../../cluster/groups/present.ts'
-import { assert } from '../../../common/assert.ts'
 import { AppError } from '../../../common/errors.ts'
 import { unlessAborted } from '../../../platform/abort.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
@@ -23,8 +22,8 @@ import { makePrivateFolder } from '../../../platform/private-folder.ts'
 import { type Failures, fromAnyMember } from '../any-member.ts'
 import { copyAll } from '../backup.ts'
 import { recordBackup } from '../completed.ts'
-import { BackupWriter, type Header, type Totals } from '../file.ts'
-import { readBackup } from '../read.ts'
+import { BackupWriter, type Totals } from '../file.ts'
+import { validateOwn } from '../read.ts'
 
 export type Job = {
   readonly cluster: Cluster
@@ -67,9 +66,10 @@ export async function takeBackup(
     const { totals, sizeBytes } = await fromAnyMember((failures) =>
       copyInto(path, { cluster, signal }, failures),
     )
-    const { takenAt } = await validate(path, signal)
+    const { header, lineage } = await validateOwn(path, signal)
+    const { takenAt } = header
     const name = backupName(marketplace, takenAt)
-    const about = { marketplace, takenAt, totals, carried: carriedBy(job.cluster) }
+    const about = { marketplace, lineage, takenAt, totals, carried: carriedBy(job.cluster) }
     await store.write(name, untilAborted(seal(path, about, config.key), signal), sizeBytes)
     const takenAtMs = Date.parse(takenAt)
     const tookMs = Math.round(performance.now() - startedAtMs)
@@ -125,15 +125,6 @@ async function copyInto(
     await writer.discard()
     throw error
   }
-}
-
-async function validate(path: string, signal: AbortSignal): Promise<Header> {
-  let header: Header | undefined
-  for await (const line of untilAborted(readBackup(path, { isOwn: true }), signal)) {
-    if ('format' in line) header = line
-  }
-  assert(header !== undefined, 'a backup begins with its header')
-  return header
 }
 
 async function* untilAborted<Value>(
