@@ -11,6 +11,8 @@ const backup = (agoMs: number) => ({
   sizeBytes: 1e6,
   marketplace: 'ours',
   takenAtMs: nowMs - agoMs,
+  serial: 0,
+  beginsStream: false,
 })
 const note = (name: string, agoMs: number, tookMs?: number) => ({
   version: 1 as const,
