@@ -10,6 +10,8 @@ const backup = (agoMs: number, marketplace = 'ours') => ({
   sizeBytes: 1e6,
   marketplace,
   takenAtMs: nowMs - agoMs,
+  serial: 0,
+  beginsStream: false,
 })
 const note = (name: string, agoMs: number) => ({
   version: 1 as const,

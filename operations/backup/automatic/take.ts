@@ -10,9 +10,9 @@ import { carriedBy } from '../sealed/carried.ts'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
 import { isOnDataDisk } from './marketplace.ts'
 import { workFolderIn } from '../../cluster/status/backups-state.ts'
-import { backupName, backupsAmong } from '../store/names.ts'
+import { backupName } from '../store/names.ts'
 import type { BackupStore } from '../store/store.ts'
-import { isAbandoned, surplusBackups } from '../store/thin.ts'
+import { thinOut } from './thin-out.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { withPresentMembers } from '../../cluster/groups/present.ts'
 import { AppError } from '../../../common/errors.ts'
@@ -68,7 +68,7 @@ export async function takeBackup(
     )
     const { header, lineage } = await validateOwn(path, signal)
     const { takenAt } = header
-    const name = backupName(marketplace, takenAt)
+    const name = backupName(marketplace, takenAt, 0)
     const about = { marketplace, lineage, takenAt, totals, carried: carriedBy(job.cluster) }
     await store.write(name, untilAborted(seal(path, about, config.key), signal), sizeBytes)
     const takenAtMs = Date.parse(takenAt)
@@ -76,7 +76,7 @@ export async function takeBackup(
     const isWithData = await isStoredWithData(job)
     const problems = [
       ...(await recordBackup(cluster, { totals, sizeBytes }, { isAutomatic, isWithData })),
-      ...(await thinOut(job, takenAtMs)),
+      ...(await thinOut(job, { name, isAutomatic })),
     ]
     return { name, takenAtMs, tookMs, totals, sizeBytes, problems }
   } catch (cause) {
@@ -135,21 +135,4 @@ async function* untilAborted<Value>(
     signal.throwIfAborted()
     yield value
   }
-}
-
-/** Resolves with a sentence if the store refuses. */
-async function thinOut({ store, config, marketplace }: Job, takenAtMs: number): Promise<string[]> {
-  const latest = { marketplace, takenAtMs }
-  try {
-    const stored = backupsAmong(await store.list())
-    for (const { name } of surplusBackups(stored, latest, config.keepDays)) {
-      await store.remove(name)
-    }
-  } catch (error) {
-    if (!(error instanceof AppError)) throw error
-    return [`The backup is stored, but old ones were not deleted. ${error.message}`]
-  }
-  // This takes a permission that many keys lack, and most buckets clear such parts by themselves.
-  await store.removeUnfinished((name) => isAbandoned(name, latest)).catch(() => undefined)
-  return []
 }
