@@ -3,8 +3,15 @@
 import { readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 
-/** What no package of Debian brings: CloudLab's library, SeaweedFS, and what the kernel must offer. */
-const excused = ['needs geni-lib', 'needs weed', 'needs IPv6', 'needs multicast on loopback']
+/** What no package of Debian brings: CloudLab's library, object stores, and what the kernel must offer. */
+const excused = [
+  'needs geni-lib',
+  'needs weed',
+  'needs minio, mc',
+  'needs garage',
+  'needs IPv6',
+  'needs multicast on loopback',
+]
 
 const { values, positionals } = parseArgs({
   options: { strict: { type: 'boolean' } },
