@@ -23,6 +23,7 @@ import { postponeReleases, releaseDue } from './ledger/releases.ts'
 import { restoreLedger } from './ledger/restored.ts'
 import { enterSlot, skipNumbers } from './numbers.ts'
 import { postponePruning, restoreGeneration } from './pictures/generations.ts'
+import { restoreHistory } from './pictures/history.ts'
 import { deleteLeftovers } from './pictures/leftovers.ts'
 import { keepCounterInMemory } from './search/follower.ts'
 import { reviewMoreSellers } from './setup/review.ts'
@@ -74,6 +75,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await pausePartners(tables)
       await restoreOrders(tables)
       await restoreGeneration(tables)
+      await restoreHistory(tables)
       await restoreMails(gap, tables)
       await restoreLedger({ gap, atMs }, tables)
     },

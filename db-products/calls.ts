@@ -35,6 +35,7 @@ import { hidingCalls } from './office/calls.ts'
 import { managedItemQueries } from './office/items.ts'
 import { managedOrderQueries } from './office/orders.ts'
 import { orderQueries } from './orders/queries.ts'
+import { pictureBackupCalls } from './pictures/backup-calls.ts'
 import { bucketCalls } from './pictures/bucket-calls.ts'
 import { pictureCalls } from './pictures/calls.ts'
 import { bookmarkCalls } from './portals/bookmarks.ts'
@@ -74,6 +75,7 @@ export const productsCalls = {
   ...sitemapQueries,
   ...pictureCalls,
   ...bucketCalls,
+  ...pictureBackupCalls,
   ...searchCalls,
   ...reservationCalls,
   ...saleQueries,

@@ -102,6 +102,17 @@ CREATE TABLE IF NOT EXISTS state.picture_generation (
   taken_over jsonb NOT NULL
 );
 
+-- What the copies in the store of backups follow. pictures/history.ts explains it.
+CREATE TABLE IF NOT EXISTS state.picture_history (
+  hash         text COLLATE "C" PRIMARY KEY,
+  generation   text COLLATE "C" NOT NULL,
+  upload       bigint NOT NULL,
+  unused_after bigint
+);
+CREATE INDEX IF NOT EXISTS picture_history_by_upload ON state.picture_history (upload);
+CREATE INDEX IF NOT EXISTS picture_history_unused ON state.picture_history (unused_after)
+  WHERE unused_after IS NOT NULL;
+
 -- How many items have a picture; a listing counts as one. Apart from its bytes, so that counting
 -- does not write them again.
 CREATE TABLE IF NOT EXISTS state.picture_uses (

@@ -21,6 +21,7 @@ import {
   refuseIfEnded,
   useObject,
 } from './generations.ts'
+import { noteMove } from './history.ts'
 import { pruneSome } from './prune.ts'
 import { newOwner, sha256, type WithPictures } from './store.ts'
 import { pictureObjects, pictures, pictureUses, releasedObjects } from './tables.ts'
@@ -159,6 +160,7 @@ async function movePictures(
     moved.pictures += 1
     moved.sizeBytes += uses.size_bytes
   }
+  if (moved.pictures > 0) await noteMove(tables)
   return succeed(moved)
 }
 

@@ -90,15 +90,19 @@ export async function useObject(
   tables.put(pictureObjects, { hash, type, generation })
 }
 
-/** Does nothing if the picture has no object. */
-export async function releaseObject(hash: string, tables: TableSession): Promise<void> {
+/** Resolves with the object. Does nothing if the picture has none. */
+export async function releaseObject(
+  hash: string,
+  tables: TableSession,
+): Promise<ObjectName | undefined> {
   // That row is cached, so a group without a bucket needs no statement for each picture.
-  if ((await tables.get(pictureGeneration, theOne)) === undefined) return
+  if ((await tables.get(pictureGeneration, theOne)) === undefined) return undefined
   const object = await tables.get(pictureObjects, { hash })
-  if (object === undefined) return
+  if (object === undefined) return undefined
   const released_at_ms = await readDate(tables)
   tables.remove(pictureObjects, { hash })
   tables.put(releasedObjects, { hash, generation: object.generation, released_at_ms })
+  return object
 }
 
 /**

@@ -57,6 +57,21 @@ export const pictureGeneration = defineTable({
 
 export type GenerationRow = RowOf<typeof pictureGeneration>
 
+/** See history.ts. */
+export const pictureHistory = defineTable({
+  name: 'state.picture_history',
+  key: ['hash'],
+  columns: {
+    hash: 'text',
+    generation: 'text',
+    /** The number of its last upload. 0: it has come into the bucket in another way, or earlier. */
+    upload: 'bigint',
+    /** Its stamp: no backup with a higher serial names it. Null while it is in use. */
+    unused_after: nullable('bigint'),
+  },
+  isReadOnce: true,
+})
+
 /** See leftovers.ts. The places go from 1 to the counter `leftover_pictures`. */
 export const leftoverPictures = defineTable({
   name: 'state.leftover_pictures',

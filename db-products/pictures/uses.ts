@@ -9,6 +9,7 @@ import type { RowOf, TableSession } from '../../platform/postgres/tables/tables.
 import { refuseField } from '../items/outcomes.ts'
 import { countForSeller, findSeller } from '../sellers/counts.ts'
 import { refuseIfEnded, releaseObject, useObject } from './generations.ts'
+import { noteUnused, noteUpload } from './history.ts'
 import { pictureObjects, pictures, pictureUses } from './tables.ts'
 
 /** A picture as a command has it: with its bytes, or as an object in the bucket. */
@@ -40,7 +41,9 @@ export async function storePicture(
   // The newer object wins, so uploading a lost picture repairs it. A row keeps its bytes, because
   // nobody has read this object back.
   const former = await tables.get(pictureObjects, { hash })
-  if (isNew || former) await useObject({ ...picture, type: former?.type ?? type }, tables)
+  if (!isNew && former === undefined) return undefined
+  await useObject({ ...picture, type: former?.type ?? type }, tables)
+  await noteUpload(picture, tables)
   return undefined
 }
 
@@ -121,7 +124,8 @@ export async function endUse(hash: string, tables: TableSession): Promise<void> 
   if (uses.items > 1) return tables.put(pictureUses, { ...uses, items: uses.items - 1 })
   tables.remove(pictureUses, { hash })
   tables.remove(pictures, { hash })
-  await releaseObject(hash, tables)
+  const object = await releaseObject(hash, tables)
+  if (object !== undefined) await noteUnused(object, tables)
 }
 
 async function usesOf(hash: string, tables: TableSession): Promise<RowOf<typeof pictureUses>> {

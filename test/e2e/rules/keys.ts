@@ -22,7 +22,8 @@ const ofOperator = {
     listRuns listPayouts markPayout enterPayout unlockPayouts recordPartnerPayment
     listPartnerPayments releaseBankAccount noteFetch replacePicture openPictureGeneration
     copyPictures movePictures checkPictures prunePictures forgetPictures setSetupRule goLive
-    setModes listUnsortedMoney getSetAside`.split(/\s+/),
+    setModes listUnsortedMoney getSetAside getPictureHistory agePictureHistory listPictureUploads
+    listNeededPictures readPictureObject putPictureBack`.split(/\s+/),
 }
 
 type Client = Record<string, (request: object, options: object) => Promise<unknown>>

@@ -14,7 +14,7 @@ import { storeLimits } from '../../../../common/stores.ts'
 import { LINES_MAX } from '../../../../db-products/fields.ts'
 import { LISTED_MAX } from '../../../../db-products/items/listings.ts'
 import { OBJECTS_AT_ONCE } from '../../../../db-products/pictures/bucket-calls.ts'
-import { releasedObjects } from '../../../../db-products/pictures/tables.ts'
+import { pictureHistory, releasedObjects } from '../../../../db-products/pictures/tables.ts'
 import { bytes, letters, text, times, usd } from '../values.ts'
 import {
   addDetails,
@@ -88,7 +88,7 @@ export const listingStory = story({
 
 export const bucketStory = story({
   name: 'pictures that move into a bucket',
-  commands: ['openPictureGeneration', 'movePictures', 'forgetPictures'],
+  commands: ['openPictureGeneration', 'movePictures', 'forgetPictures', 'agePictureHistory'],
   async run(group) {
     const type = 'image/png'
     const own = (serial: number) => ({ ...seller, itemId: idOf(serial), ifVersion: 0 })
@@ -102,7 +102,16 @@ export const bucketStory = story({
     const pictures = hashes.map((hash) => ({ hash, type }))
     await group.check('medium', 'movePictures', { ...opened, pictures })
 
+    await group.prepare('agePictureHistory', { serial: 1, oldestSerial: 0 })
     await group.prepare('removePicture', own(1))
+    await group.copyRow(pictureHistory, 250, { hash: "lpad(n::text, 64, '0')" })
+    const aging = { serial: 2, oldestSerial: 3 }
+    await group.checkSteps<{ isDone: boolean }>(
+      'medium',
+      'agePictureHistory',
+      aging,
+      ({ isDone }) => (isDone ? undefined : aging),
+    )
     await group.copyRow(releasedObjects, 250, { hash: "lpad(n::text, 64, '0')" })
     const request = { unusedSinceMs: group.nowMs }
     await group.checkSteps<{ isDone: boolean }>(
@@ -120,6 +129,7 @@ export const galleryStory = story({
   async run(group) {
     await putUp(group, 2 * LISTED_MAX)
     await group.prepare('openPictureGeneration', { raises: false, takesOver: false })
+    await group.prepare('agePictureHistory', { serial: 1, oldestSerial: 0 })
     await group.alter(`
       UPDATE state.items SET pictures = (
         SELECT jsonb_agg(lpad((serial * ${PICTURES_MAX} + n)::text, 64, '0'))
