@@ -1,0 +1,57 @@
+/** The copy of a picture, sealed like a backup. */
+import { buffer } from 'node:stream/consumers'
+import { z } from 'zod'
+import { AppError } from '../../../common/errors.ts'
+import type { MachineKey } from '../../cluster/config/backup-key.ts'
+import { DamagedBackup, WrongKey } from '../sealed/encrypted-tar.ts'
+import { contentFields, openSealed, sealAs } from '../sealed/envelope.ts'
+import type { OperatorKey } from '../sealed/keys.ts'
+import type { BackupStore } from '../store/store.ts'
+
+export const pictureVersion = 1
+
+/** `sha256` is the picture's hash, by which rows name it. */
+export const pictureSchema = z.object(contentFields)
+
+const sealedPicture = {
+  format: 'agora sealed picture',
+  version: pictureVersion,
+  contentName: 'picture',
+  schema: pictureSchema,
+}
+
+export function sealPicture(bytes: Uint8Array, key: MachineKey): AsyncGenerator<Uint8Array> {
+  return sealAs(sealedPicture, bytes, {}, key)
+}
+
+/** `problem` is a sentence that names the file. */
+export type Copy =
+  | { readonly bytes: Buffer; readonly problem?: undefined }
+  | { readonly bytes?: undefined; readonly problem: string }
+
+/** Verifies that it is the picture with this hash. Rejects if the store itself fails. */
+export async function readCopy(
+  store: BackupStore,
+  { name, hash }: { readonly name: string; readonly hash: string },
+  key: OperatorKey,
+): Promise<Copy> {
+  try {
+    const source = { name, chunks: store.read(name) }
+    return await openSealed<z.infer<typeof pictureSchema>, Copy>(
+      sealedPicture,
+      source,
+      key,
+      async ({ sha256 }, content) =>
+        sha256 === hash
+          ? { bytes: await buffer(content) }
+          : { problem: `${name} was swapped for another picture.` },
+    )
+  } catch (error) {
+    if (error instanceof DamagedBackup || error instanceof WrongKey) {
+      return { problem: `${name} is damaged or forged.` }
+    }
+    if (!(error instanceof AppError)) throw error
+    if ((await store.list(name)).some((file) => file.name === name)) throw error
+    return { problem: `${name} is missing.` }
+  }
+}
