@@ -132,11 +132,18 @@ export async function adviceOnGroups(cluster: Cluster): Promise<string> {
   return isMajorityLost ? salvageAdvice : 'See ./agora status.'
 }
 
+/** What a header says besides the groups. Default: a random id. */
+type About = Omit<
+  Header,
+  'format' | 'version' | 'id' | 'stateVersion' | 'stateVersions' | 'tables'
+> &
+  Partial<Pick<Header, 'id'>>
+
 /** Writes the header, and all rows. */
 export async function writeGroups(
   writer: BackupWriter,
   groups: readonly GroupRows[],
-  about: Omit<Header, 'format' | 'version' | 'id' | 'stateVersion' | 'stateVersions' | 'tables'>,
+  about: About,
 ): Promise<void> {
   await writer.write({
     format: 'agora backup',

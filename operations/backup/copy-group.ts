@@ -33,7 +33,7 @@ export type GroupRows = {
 /** A restore leaves these out, but the commands that follow a backup depend on them. */
 const replayTables: readonly string[] = ['clock', 'group_time', 'group_date', 'group_version']
 
-function isBackedUp(table: TableShape): boolean {
+export function isBackedUp(table: TableShape): boolean {
   return isRestored(table) || replayTables.includes(table.name)
 }
 
@@ -102,29 +102,14 @@ export class GroupCopy implements GroupRows {
   async *rows(): AsyncGenerator<RowsLine> {
     let firstChunk = 0
     for (const table of this.#tables) {
-      if (isBackedUp(table)) yield* this.#rowsOf(table, firstChunk)
+      const about = { group: this.group, table: table.name }
+      if (isBackedUp(table)) yield* rowsLines(about, this.#contentOf(table, firstChunk))
       firstChunk += table.chunks.length
     }
   }
 
   close(): void {
     this.#source.close()
-  }
-
-  async *#rowsOf(table: ExportedTable, firstChunk: number): AsyncGenerator<RowsLine> {
-    const about = { group: this.group, table: table.name }
-    let rows: Row[] = []
-    let sizeBytes = 0
-    for await (const line of linesOf(this.#contentOf(table, firstChunk))) {
-      if (sizeBytes + line.length > lineBytes && rows.length > 0) {
-        yield { ...about, rows }
-        rows = []
-        sizeBytes = 0
-      }
-      rows.push(rowOf(line))
-      sizeBytes += line.length
-    }
-    if (rows.length > 0) yield { ...about, rows }
   }
 
   async *#contentOf({ chunks }: ExportedTable, firstChunk: number): AsyncGenerator<Buffer> {
@@ -147,6 +132,25 @@ export class GroupCopy implements GroupRows {
   #failed(cause: unknown): MemberFailed {
     return new MemberFailed(`${this.group}-${this.#snapshot.member.id}`, cause)
   }
+}
+
+/** The lines of a backup for what COPY has written of a table. */
+export async function* rowsLines(
+  about: Omit<RowsLine, 'rows'>,
+  copied: AsyncIterable<Uint8Array>,
+): AsyncGenerator<RowsLine> {
+  let rows: Row[] = []
+  let sizeBytes = 0
+  for await (const line of linesOf(copied)) {
+    if (sizeBytes + line.length > lineBytes && rows.length > 0) {
+      yield { ...about, rows }
+      rows = []
+      sizeBytes = 0
+    }
+    rows.push(rowOf(line))
+    sizeBytes += line.length
+  }
+  if (rows.length > 0) yield { ...about, rows }
 }
 
 const lost = (): AppError => new AppError('INTERNAL', { message: 'it has lost its snapshot' })

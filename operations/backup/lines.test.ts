@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
 import { expect, it } from 'vitest'
-import { linesOf, rowOf } from './lines.ts'
+import { lineOf, linesOf, rowOf } from './lines.ts'
 
 it('lines are put together from chunks that end anywhere', async () => {
   const bytes = Buffer.from('one\n\nzwölf\nrest')
@@ -18,4 +18,9 @@ it('lines are put together from chunks that end anywhere', async () => {
 it('rows of COPY have their values back', () => {
   const written = String.raw`1	\N		a\tb\nc\\N\\	{"x": "\\"y\\""}`
   expect(rowOf(written)).toEqual(['1', null, '', 'a\tb\nc\\N\\', '{"x": "\\"y\\""}'])
+})
+
+it('a row is written as COPY reads it', () => {
+  const row = ['1', null, '', '\\N', 'a\tb\r\nc\\', '{"x": "\\"y\\""}']
+  expect(lineOf(row)).toBe(`${String.raw`1	\N		\\N	a\tb\r\nc\\	{"x": "\\"y\\""}`}\n`)
 })

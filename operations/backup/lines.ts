@@ -1,4 +1,4 @@
-/** Reads text by the line, and rows as COPY of PostgreSQL writes them. */
+/** Reads text by the line, and converts between rows and the lines of PostgreSQL's COPY. */
 
 /** As PostgreSQL writes them as text. */
 export type Row = readonly (string | null)[]
@@ -39,6 +39,15 @@ export function rowOf(line: string): Row {
     .split('\t')
     .map((value) => (value === '\\N' ? null : value.replaceAll(/\\(.)/g, unescaped)))
 }
+
+/** The reverse of rowOf(), with a line feed. */
+export function lineOf(row: Row): string {
+  const values = row.map((value) => value?.replaceAll(/[\\\t\n\r]/g, escaped) ?? '\\N')
+  return `${values.join('\t')}\n`
+}
+
+/** JSON writes these four characters as COPY does. */
+const escaped = (character: string): string => JSON.stringify(character).slice(1, -1)
 
 const escapes: Readonly<Record<string, string>> = {
   b: '\b',

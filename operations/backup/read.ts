@@ -77,6 +77,14 @@ export async function* readBackup(path: string, { isOwn = false } = {}): AsyncGe
   if (!body?.isComplete) throw new UsageError(`${path} is no complete backup of Agora.`)
 }
 
+/** Reads only the first line. Throws like readBackup(). */
+export async function readHeader(path: string): Promise<Header> {
+  const lines = readBackup(path)
+  const { value } = await lines.next()
+  await lines.return(undefined)
+  return value as Header
+}
+
 /**
  * Reads a file that this process has just written, as a restore would. `lineage` has the ids that the
  * marketplace has had, oldest first. It is empty if the customers group is not bound.

@@ -137,7 +137,7 @@ const plainIndexesSql = `
  * nothing, because building them at the end is much faster than updating them row by row. Call the
  * returned function in the same transaction to restore them exactly as they were.
  */
-async function dropIndexes(client: Client): Promise<() => Promise<void>> {
+export async function dropIndexes(client: Client): Promise<() => Promise<void>> {
   const { rows: foreignKeys } = await client.query(foreignKeysSql)
   const { rows: indexes } = await client.query(plainIndexesSql)
   for (const { remove } of [...foreignKeys, ...indexes]) await client.query(remove)

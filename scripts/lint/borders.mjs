@@ -90,6 +90,14 @@ export const mayImport = {
   'operations/cluster': [...marketplace, 'operations/demo'],
   'operations/audit': [...cluster, ...paymentLedger],
   'operations/backup': [...cluster, ...paymentLedger],
+  // It applies the groups' commands itself.
+  'operations/backup/changes/replay': [
+    ...cluster,
+    ...paymentLedger,
+    'operations/backup',
+    'db-customers/application',
+    'db-products/application',
+  ],
   'operations/init': [...cluster, 'operations/backup'],
   'operations/settle': [
     ...cluster,

@@ -89,7 +89,7 @@ export const formats: Readonly<Record<string, Format>> = {
     version: pieceVersion,
     shape: [
       JSON.stringify(z.toJSONSchema(pieceSchema)),
-      ...typesIn('operations/backup/changes/piece.ts', /^PieceLine$/),
+      ...typesIn('operations/backup/changes/piece.ts', /Line$/),
     ],
   },
   ledger: { version: ledgerVersion, shape: typesIn('payment-soap/records.ts', /^Line|Record$/) },

@@ -1,8 +1,9 @@
-/** A key file, its BACKUP_KEY and a sealed backup of version 1 stay valid in every later Agora. */
+/** A key file, its BACKUP_KEY, a sealed backup and a piece of version 1 stay valid for ever. */
 import { createReadStream, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
+import { changesIn, unsealPiece } from '../../operations/backup/changes/piece.ts'
 import { unseal } from '../../operations/backup/sealed/archive.ts'
 import { readKeyFile } from '../../operations/backup/sealed/keys.ts'
 import { parseMachineKey } from '../../operations/cluster/config/backup-key.ts'
@@ -20,6 +21,8 @@ it('opens whole, and new backups get a signature that its key verifies', async (
   const chunks = createReadStream(join(folder, 'backup.tar.age'))
   expect(await unseal({ name: 'the sample', chunks }, key, path)).toMatchObject({
     marketplace: '0123456789ab',
+    serial: 0,
+    lineage: [],
     totals: { 'customers.accounts': 3 },
     carried: {
       settings: { CURRENCY: 'EUR' },
@@ -28,4 +31,25 @@ it('opens whole, and new backups get a signature that its key verifies', async (
     },
   })
   expect(String(gunzipSync(readFileSync(path)))).toBe('the plain backup\n')
+})
+
+it('a piece opens whole', async () => {
+  const key = await readKeyFile(join(folder, 'made-up-key.txt'))
+  const name = 'changes-0123456789ab-000000000000007.tar.age'
+  const chunks = createReadStream(assetPath(`test/formats/changes-1/${name}`))
+  const path = join(temporaryFolder(), 'changes.gz')
+  expect(await unsealPiece({ name, chunks }, key, path)).toMatchObject({
+    marketplace: '0123456789ab',
+    serial: 7,
+    previous: 5,
+    stream: 2,
+    from: { customers: 40, ledger: 6 },
+    cuts: [{ atMs: Date.parse('2027-01-04T13:00:00Z'), positions: { customers: 41, ledger: 7 } }],
+  })
+  const changes = []
+  for await (const change of changesIn(path)) changes.push(change)
+  expect(changes).toEqual([
+    { part: 'customers', position: 41, text: '[41,[]]' },
+    { part: 'ledger', position: 7, text: expect.stringMatching(/^\[7,\{"reference":"p1",/) },
+  ])
 })

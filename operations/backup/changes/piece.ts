@@ -46,10 +46,12 @@ export const pieceSchema = z.object({
 export type PieceManifest = z.infer<typeof pieceSchema>
 export type Cut = z.infer<typeof cut>
 
+type PartLine = { readonly part: string }
 /** What one log index or one record of the ledger has changed. */
-export type Change = { readonly part: string; readonly position: number; readonly value: unknown }
+export type ChangeLine<Value> = readonly [position: number, value: Value]
 
-type PieceLine = { readonly part: string } | readonly [position: number, value: unknown]
+/** `text` is a ChangeLine, as JSON. */
+export type Change = { readonly part: string; readonly position: number; readonly text: string }
 
 const sealedPiece = {
   format: 'agora sealed changes',
@@ -81,8 +83,7 @@ export async function* changesIn(path: string): AsyncGenerator<Change> {
   let part = ''
   const unpacked = pipeline(createReadStream(path), createGunzip(), () => undefined)
   for await (const text of linesOf(unpacked)) {
-    const line: PieceLine = JSON.parse(text)
-    if ('part' in line) part = line.part
-    else yield { part, position: line[0], value: line[1] }
+    if (text.startsWith('[')) yield { part, position: Number.parseInt(text.slice(1, 20), 10), text }
+    else part = (JSON.parse(text) as PartLine).part
   }
 }

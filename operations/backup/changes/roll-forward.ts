@@ -1,9 +1,24 @@
-/** Applies the changes that follow a backup in the store to that backup. */
-import type { Totals } from '../file.ts'
+/**
+ * Applies the changes that follow a backup in the store to that backup. The result is a plain backup
+ * like any other, so a restore needs to know nothing of changes.
+ */
+import { rename } from 'node:fs/promises'
+import { join } from 'node:path'
+import { unlessAborted } from '../../../platform/abort.ts'
+import { progress } from '../../../platform/terminal/progress.ts'
+import { BackupWriter, type Totals } from '../file.ts'
+import { readHeader } from '../read.ts'
 import type { Manifest } from '../sealed/archive.ts'
-import { DamagedBackup } from '../sealed/encrypted-tar.ts'
 import type { OperatorKey } from '../sealed/keys.ts'
+import { listPieces, type StoredPiece } from '../store/names.ts'
 import type { BackupStore } from '../store/store.ts'
+import { fetchPieces } from './replay/fetch.ts'
+import { follow } from './replay/follow.ts'
+import { replayInto } from './replay/replay.ts'
+import { Scratch } from './replay/scratch.ts'
+import { Spool } from './replay/spool.ts'
+
+export { DamagedChanges } from './replay/follow.ts'
 
 export type RollOptions = {
   readonly found: { readonly name: string; readonly manifest: Manifest }
@@ -11,7 +26,7 @@ export type RollOptions = {
   readonly key: OperatorKey
   /** Holds the decrypted backup of `found`. */
   readonly path: string
-  /** A private folder for temporary files. */
+  /** For temporary files. It is on the file system of `path`, and nobody else rolls forward in it. */
   readonly workFolder: string
   /** Unix ms. It stops before the first cut that is later. */
   readonly untilMs?: number | undefined
@@ -26,24 +41,70 @@ export type Rolled = {
   /** How many pieces were used. */
   readonly pieces: number
   readonly totals: Totals
+  /** The name of a later backup, if the changes end early because a new stream began with it. */
+  readonly laterBackup?: string | undefined
 }
 
-/** A piece is missing, cut, forged or swapped. */
-export class DamagedChanges extends DamagedBackup {
-  /** Rolling forward with this as `untilMs` does not need that piece. */
-  readonly soundUntilMs: number
-
-  constructor(message: string, soundUntilMs: number) {
-    super(message)
-    this.soundUntilMs = soundUntilMs
-  }
+type Job = RollOptions & {
+  readonly signal: AbortSignal
+  readonly scratch: Scratch
+  readonly show: (doing: string) => void
 }
 
 /**
- * Replaces the file at `path` by a plain backup of the last cut. Leaves it alone if nothing follows.
- * The same input gives a file with the same id. Throws DamagedChanges.
+ * Replaces the file at `path` by a plain backup of the last cut. Leaves it alone if nothing follows,
+ * or if it throws. The same input gives a file with the same id and the same lines of rows.
+ *
+ * Throws DamagedChanges, NewerData, UsageError, AppError, DiskFull, or the reason of `signal`.
  */
-export async function rollForward({ found: { manifest } }: RollOptions): Promise<Rolled> {
-  const { takenAt, serial, totals } = manifest
-  return { reachedAtMs: Date.parse(takenAt), serial, pieces: 0, totals }
+export async function rollForward(options: RollOptions): Promise<Rolled> {
+  const { found, store, workFolder, signal = new AbortController().signal } = options
+  const { marketplace, serial, takenAt, totals } = found.manifest
+  let doing = 'Looking for changes after the backup'
+  const show = (text: string): void => {
+    doing = text
+  }
+  const done = progress.begin(() => doing)
+  let scratch: Scratch | undefined
+  try {
+    const stored = await unlessAborted(listPieces(store, marketplace, serial), signal)
+    if (stored.length === 0) return { reachedAtMs: Date.parse(takenAt), serial, pieces: 0, totals }
+    scratch = await Scratch.createIn(workFolder)
+    return await rollThrough(stored, { ...options, signal, scratch, show })
+  } catch (error) {
+    throw (await scratch?.explain(error)) ?? error
+  } finally {
+    await scratch?.remove().finally(done)
+    done()
+  }
+}
+
+async function rollThrough(stored: readonly StoredPiece[], job: Job): Promise<Rolled> {
+  const { found, path, store, scratch, signal, untilMs = Number.POSITIVE_INFINITY } = job
+  const header = await readHeader(path)
+  const spool = new Spool(scratch.folder)
+  let passed = 0
+  const onPassed = (): void => {
+    passed += 1
+    job.show(`Fetching the changes: piece ${passed} of ${stored.length}`)
+  }
+  const fetched = fetchPieces(stored, { ...job, folder: scratch.folder, onPassed })
+  const positions = header.positions ?? {}
+  const backup = found.manifest
+  const reached = await follow(fetched, { backup, positions, store, untilMs, spool })
+  const { atMs: reachedAtMs, serial, pieces, laterBackup } = reached
+  const rolled = { reachedAtMs, serial, pieces, laterBackup }
+  if (pieces === 0) return { ...rolled, totals: backup.totals }
+
+  const result = join(scratch.folder, 'rolled.gz')
+  const writer = await BackupWriter.open(result)
+  try {
+    await unlessAborted(replayInto(writer, { ...job, header, spool, reached }), signal)
+    const { totals } = await writer.finish()
+    await rename(result, path)
+    return { ...rolled, totals }
+  } catch (error) {
+    await writer.discard()
+    throw error
+  }
 }

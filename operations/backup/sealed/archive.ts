@@ -26,8 +26,6 @@ export const manifestSchema = z.object({
   lineage: z.array(z.string()).default([]),
   /** Of the cut just before its snapshots. */
   serial: z.int().min(0).default(0),
-  /** The serial at which the stream began whose pieces follow this backup. None: no pieces do. */
-  stream: z.int().min(0).optional(),
   takenAt: z.iso.datetime(),
   /** Rows of each table, as in `customers.accounts`. */
   totals: z.record(z.string(), z.int()),

@@ -47,12 +47,13 @@ export async function* encryptFiles(
 
 /**
  * Read each file to its end before the next. Throws WrongKey, DamagedBackup, or the error of
- * `chunks`, and so do the files. `name` is for messages.
+ * `chunks`, and so do the files. `name` and `advice` are for messages.
  */
 export async function* decryptFiles(
   name: string,
   chunks: Chunks,
   identity: string,
+  advice = 'Use another copy, or an earlier backup.',
 ): AsyncGenerator<ArchivedFile, undefined> {
   let isPastHeader = false
   let ofSource: { readonly error: unknown } | undefined
@@ -79,7 +80,7 @@ export async function* decryptFiles(
       return new WrongKey(`${name} was made for another key file. Give the one of its marketplace.`)
     }
     const what = isPastHeader ? 'is cut or damaged' : 'is damaged, or no encrypted backup of Agora'
-    return new DamagedBackup(`${name} ${what}. Use another copy, or an earlier backup.`)
+    return new DamagedBackup(`${name} ${what}. ${advice}`)
   }
   async function* explaining<Value>(values: AsyncIterable<Value>): AsyncGenerator<Value> {
     try {

@@ -42,8 +42,14 @@ export type SealedKind<Manifest extends ContentFields, Written = Manifest> = {
 /** What the writer says about the content. */
 export type About<Written> = Omit<Written, keyof ContentFields>
 
-/** `name` is for messages. An error of `chunks` is passed on as it is. */
-export type SealedSource = { readonly name: string; readonly chunks: Chunks }
+export type SealedSource = {
+  /** For messages. */
+  readonly name: string
+  /** An error of these is passed on as it is. */
+  readonly chunks: Chunks
+  /** A sentence on what to do if it is cut or damaged. Default: the advice for a backup. */
+  readonly advice?: string
+}
 
 const anyManifest = z.object({ format: z.string(), version: z.int() })
 
@@ -85,7 +91,7 @@ export async function openSealed<Manifest extends ContentFields, Result>(
   key: OperatorKey,
   use: (manifest: Manifest, content: Chunks) => Promise<Result>,
 ): Promise<Result> {
-  const files = decryptFiles(source.name, source.chunks, key.identity)
+  const files = decryptFiles(source.name, source.chunks, key.identity, source.advice)
   const next = async (name: string, maxBytes: number): Promise<Chunks> => {
     const { value: file } = await files.next()
     if (file?.name !== name || file.sizeBytes > maxBytes) throw forged(source)
@@ -126,7 +132,7 @@ export function unsealTo<Manifest extends ContentFields>(
   return openSealed(kind, source, key, async (manifest, content) => {
     try {
       await rm(path, { force: true })
-      await writeFile(path, content, { flag: 'wx', mode: 0o600, flush: true })
+      await writeFile(path, content, { flag: 'wx', mode: 0o600 })
       return manifest
     } catch (error) {
       await rm(path, { force: true })

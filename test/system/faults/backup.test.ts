@@ -72,7 +72,8 @@ async function lastBackups({ directory }: TestCluster): Promise<unknown[]> {
 
 /** Without what a restore adds, drops or advances, and what soon expires. */
 const lasting = ({ rows, payments }: BackupContents) => {
-  const passing = /\.(results|attempts|counters|binding|mails|mailed_before|picture_generation)$/
+  const passing =
+    /\.(results|attempts|counters|binding|mails|mailed_before|picture_generation|clock|group_\w+)$/
   const advanced = {
     version: null,
     position: null,

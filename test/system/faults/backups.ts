@@ -4,7 +4,6 @@ import type { PurchaseRow } from '../../../db-customers/purchases/tables.ts'
 import type { ReservationRow } from '../../../db-products/reservations/tables.ts'
 import { readBackup } from '../../../operations/backup/read.ts'
 import type { Row } from '../../../operations/backup/lines.ts'
-import type { DatabaseGroup } from '../../../operations/cluster/plan.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 
 export type BackupContents = {
@@ -19,8 +18,8 @@ export async function contentsOf(path: string): Promise<BackupContents> {
   const payments: ListedPayment[] = []
   for await (const line of readBackup(path)) {
     if ('format' in line) {
-      for (const group of ['customers', 'products'] satisfies DatabaseGroup[]) {
-        for (const table of line.tables[group] ?? []) {
+      for (const [group, tables = []] of Object.entries(line.tables)) {
+        for (const table of tables) {
           columns.set(
             `${group}.${table.name}`,
             table.columns.map(({ name }) => name),
