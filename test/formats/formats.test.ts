@@ -25,7 +25,7 @@ const shapes: Readonly<Record<string, string>> = {
   'backup 2': '0eb4c550d4a220a2',
   'backup 3': 'a99feea540057c72',
   'sealed 1': '816971cb78720277',
-  'sealed 2': '42071be58f4a45aa',
+  'sealed 2': 'bb5c989b22f39f80',
   'changes 1': 'c58c73f9a53389e0',
   'ledger 2': '8e60ef44b5929f75',
   'ledger 3': '10ce477c24bbef50',

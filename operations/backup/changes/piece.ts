@@ -15,6 +15,7 @@ import { linesOf } from '../lines.ts'
 import {
   type About,
   contentFields,
+  openSealed,
   type SealedSource,
   sealAs,
   unsealTo,
@@ -67,6 +68,11 @@ export function sealPiece(
   key: MachineKey,
 ): AsyncGenerator<Uint8Array> {
   return sealAs(sealedPiece, content, about, key)
+}
+
+/** Reads only the beginning. Throws WrongKey, DamagedBackup or NewerData. */
+export function readPieceManifest(source: SealedSource, key: OperatorKey): Promise<PieceManifest> {
+  return openSealed(sealedPiece, source, key, async (manifest) => manifest)
 }
 
 /** Verifies all of the piece, and writes its changes.gz to `path`. Throws like unsealTo(). */

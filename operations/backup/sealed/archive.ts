@@ -3,6 +3,7 @@ import { createReadStream } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import { z } from 'zod'
 import type { MachineKey } from '../../cluster/config/backup-key.ts'
+import { predecessorSchema } from '../store/predecessors.ts'
 import { carriedSchema } from './carried.ts'
 import {
   type About,
@@ -24,6 +25,8 @@ export const manifestSchema = z.object({
   marketplace: z.string(),
   /** The ids that the marketplace's binding has had, oldest first, and the present one last. */
   lineage: z.array(z.string()).default([]),
+  /** The marketplaces that it was restored from, the latest first. */
+  predecessors: z.array(predecessorSchema).default([]),
   /** Of the cut just before its snapshots. */
   serial: z.int().min(0).default(0),
   takenAt: z.iso.datetime(),

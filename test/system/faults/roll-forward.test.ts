@@ -17,6 +17,7 @@ import { marketplace, writePiece } from '../../../operations/backup/changes/piec
 import { type RollOptions, rollForward } from '../../../operations/backup/changes/roll-forward.ts'
 import { type GroupRows, isBackedUp, rowsLines } from '../../../operations/backup/copy-group.ts'
 import { readHeader } from '../../../operations/backup/read.ts'
+import { manifestSchema } from '../../../operations/backup/sealed/archive.ts'
 import { newKey } from '../../../operations/backup/sealed/keys.ts'
 import { openFolderStore } from '../../../operations/backup/store/folder.ts'
 import { readContents } from '../../../operations/restore/restore.ts'
@@ -154,8 +155,9 @@ function optionsFor(cut: number, backup = backupOf(cut)): RollOptions {
   const path = join(workFolder, 'plain.gz')
   copyFileSync(backup, path)
   const takenAt = new Date(timeOf(cut)).toISOString()
-  const about = { totals: {}, lineage: [], carried: { settings: {} }, sizeBytes: 0, sha256: '' }
-  const found = { name: 'monday', manifest: { marketplace, serial: cut, takenAt, ...about } }
+  const about = { totals: {}, carried: { settings: {} }, sizeBytes: 0, sha256: '' }
+  const manifest = manifestSchema.parse({ marketplace, serial: cut, takenAt, ...about })
+  const found = { name: 'monday', manifest }
   return { found, store: openFolderStore(storeFolder), key, path, workFolder }
 }
 
