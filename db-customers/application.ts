@@ -8,6 +8,7 @@ import { progressCounters } from './binding.ts'
 import { customersCalls, type CustomersCommand } from './calls.ts'
 import { dateSetBack } from './dates.ts'
 import { customersFeed } from './feed.ts'
+import { backupAction } from './office/backups.ts'
 import { restored } from './restored.ts'
 import { postpone, sweep } from './sweep.ts'
 import { migrations } from './upgrade.ts'
@@ -15,6 +16,12 @@ import { migrations } from './upgrade.ts'
 const dispatch = dispatchTo<CustomersCommand>(customersCalls)
 
 export const { apply } = dispatch
+
+/** Each backup is recorded as an action. The end of another action follows its effects at once. */
+function isHousekeeping(body: CustomersCommand): boolean {
+  if (body.type === 'beginAction') return body.action.action.startsWith(backupAction)
+  return body.type === 'endAction' || body.type === 'bind'
+}
 
 /** Reads schema.sql. */
 export function customersApplication(): Application<CustomersCommand> {
@@ -32,6 +39,7 @@ export function customersApplication(): Application<CustomersCommand> {
     groupTimeCorrected: postpone,
     dateSetBack,
     restored,
+    isHousekeeping,
     progressCounters,
     feed: customersFeed,
     audit: customersViews,

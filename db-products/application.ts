@@ -65,6 +65,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await postponePruning(tables, byMs)
       await postponeReminders(tables, byMs)
     },
+    isHousekeeping: ({ type }) => type === 'bind',
     progressCounters,
     dateSetBack,
     audit: productsViews,

@@ -14,8 +14,10 @@ import { createHttpApp } from '../platform/http/app.ts'
 import { requestIdOf } from '../platform/http/request-id.ts'
 import type { Metrics } from '../platform/observability/metrics.ts'
 import { createRequestLog, type RequestLog } from '../platform/observability/request-log.ts'
+import { believedCut } from '../platform/rpc/cut-number.ts'
 import { bindingRoutes, requireExpected } from './binding.ts'
-import { API_KEY_HEADER } from './client.ts'
+import { changesRoutes, LedgerCut } from './changes.ts'
+import { API_KEY_HEADER, CUT_HEADER } from './client.ts'
 import { answerXml, escapeXml, faultOf, faultXml } from './envelope.ts'
 import { ledgerPath } from './ledger-client.ts'
 import { addToLedger, serveLedger } from './ledger-copy.ts'
@@ -55,14 +57,21 @@ export function createPaymentApp(options: PaymentAppOptions): Express {
   return createHttpApp(http, (app) => {
     const { pathname } = new URL(url)
     const needsKey = requireKey(apiKey)
+    const cut = new LedgerCut(payments)
     // The WSDL is open: it contains no secret, and clients read it first.
     app
       .route(pathname)
       .get(serveWsdl(url))
-      .post(needsKey, requireExpected(payments), serveSoap(payments))
+      .post(needsKey, requireExpected(payments), serveSoap(payments, cut))
     app.use(pathname, answerFault(requestLog))
     app.route(ledgerPath).get(needsKey, serveLedger(payments)).post(needsKey, addToLedger(payments))
-    app.use(ledgerPath, needsKey, ledgerPages(payments), bindingRoutes(payments))
+    app.use(
+      ledgerPath,
+      needsKey,
+      ledgerPages(payments),
+      bindingRoutes(payments),
+      changesRoutes(payments, cut),
+    )
   })
 }
 
@@ -90,11 +99,14 @@ function serveWsdl(url: string): RequestHandler {
   }
 }
 
-function serveSoap(payments: Payments): RequestHandler {
+function serveSoap(payments: Payments, cut: LedgerCut): RequestHandler {
   return async (request, response) => {
     const xml = typeof request.body === 'string' ? request.body : ''
     const message = readRequest(xml, request.get('SOAPAction'))
-    sendXml(response, 200, answerXml(message.operation, await perform(payments, message)))
+    cut.hearOf(believedCut(Number(request.get(CUT_HEADER)), cut.number))
+    const answer = await perform(payments, message)
+    if (cut.number > 0) response.setHeader(CUT_HEADER, cut.number)
+    sendXml(response, 200, answerXml(message.operation, answer))
   }
 }
 

@@ -68,7 +68,7 @@ it('charges nothing for a server that expects another ledger, or a later one', a
   for (const expected of [expectation(theirs, 0), expectation(ours, 1)]) {
     await expect(pay(expected)).rejects.toMatchObject({ code: 'PAYMENT_UNAVAILABLE' })
   }
-  expect(await payments.all()).toEqual([])
+  expect((await payments.all()).payments).toEqual([])
   expect(await pay(expectation(ours, 0))).toMatchObject({ status: 'APPROVED' })
 })
 

@@ -11,6 +11,7 @@ import { assetPath } from '../platform/assets.ts'
 import { createHttpClient } from '../platform/http/client.ts'
 import { REQUEST_ID_HEADER } from '../platform/http/request-id.ts'
 import { inSpan } from '../platform/observability/traces.ts'
+import { hearOfCut, latestCut } from '../platform/rpc/cut-number.ts'
 import type { DeclineReason } from './card.ts'
 import type { Trusted } from './config.ts'
 import { type OperationName, type RequestValues, requestXml } from './envelope.ts'
@@ -20,6 +21,9 @@ export const API_KEY_HEADER = 'X-Api-Key'
 
 /** What a server expects of the ledger (common/binding.ts). Any other ledger refuses the call. */
 export const EXPECTS_HEADER = 'Agora-Expects'
+
+/** On requests and answers: platform/rpc/cut-number.ts. */
+export const CUT_HEADER = 'agora-cut'
 
 export type PaymentRequest = {
   /** The purchase's id. */
@@ -95,6 +99,10 @@ const SOCKETS_MAX = 512
 export function createPaymentClient(options: PaymentClientOptions): PaymentClient {
   const { url, apiKey, timeoutMs, trusted } = options
   const { http, close } = createHttpClient({ ...trusted, socketsMax: SOCKETS_MAX })
+  http.interceptors.response.use((response) => {
+    hearOfCut(Number(response.headers[CUT_HEADER]))
+    return response
+  })
   // The types of the library expect the CommonJS build of axios, which is the same at run time.
   const transport = { request: http } as unknown as Pick<IOptions, 'request'>
   let connecting: Promise<Client> | undefined
@@ -135,6 +143,7 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
     const headers = {
       ...(requestId && { [REQUEST_ID_HEADER]: requestId }),
       ...(expected && { [EXPECTS_HEADER]: expected }),
+      ...(latestCut() > 0 && { [CUT_HEADER]: latestCut() }),
     }
     try {
       // The library would send text that looks like XML as it is.

@@ -43,7 +43,7 @@ export const listedPayment = z.strictObject({
 })
 export type ListedPayment = z.infer<typeof listedPayment>
 
-function listed(payment: Payment) {
+export function listed(payment: Payment) {
   const { charge, capture, refunds, voidedAtMs } = payment
   return {
     ...paymentElement(payment),
@@ -58,8 +58,8 @@ function listed(payment: Payment) {
 /** Sends the headers as soon as it is fixed which payments follow. Backups rely on that. */
 export function serveLedger(payments: Payments): RequestHandler {
   return async (_request, response) => {
-    const all = await payments.all()
-    response.type('json').flushHeaders()
+    const { payments: all, records } = await payments.all()
+    response.type('json').set('agora-records', String(records)).flushHeaders()
     // It fails only if the caller has left.
     await pipeline(asJson(all), response).catch(() => undefined)
   }

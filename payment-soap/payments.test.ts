@@ -179,7 +179,7 @@ describe('the ledger', () => {
     for (const reference of ['p2', 'p3']) await (await reopen()).process(charge(reference))
     const [, second, third] = await lines()
     expect(await readFile(path, 'utf8')).toBe(`${first}\n${versionLine}\n${second}\n${third}\n`)
-    expect(await (await reopen()).all()).toHaveLength(3)
+    expect((await (await reopen()).all()).payments).toHaveLength(3)
   })
 
   it('has every payment before it is answered', async () => {
@@ -197,9 +197,12 @@ describe('the ledger', () => {
       await opened.pop()?.close()
       await appendFile(path, torn)
       const payments = await open()
-      expect(await payments.all()).toHaveLength(1)
+      expect((await payments.all()).payments).toHaveLength(1)
       await payments.process(charge('p2'))
-      expect((await (await reopen()).all()).map(({ reference }) => reference)).toEqual(['p1', 'p2'])
+      expect((await (await reopen()).all()).payments.map(({ reference }) => reference)).toEqual([
+        'p1',
+        'p2',
+      ])
     },
   )
 

@@ -209,11 +209,15 @@ export class Payments {
     await this.#record(record)
   }
 
-  /** All payments, in the order of their first records. */
-  async all(): Promise<Payment[]> {
-    const payments = [...this.#payments.values()]
-    await this.#ledger.settled()
-    return payments
+  /** All payments, in the order of their first records, and how many records they have. */
+  all(): Promise<{ readonly payments: readonly Payment[]; readonly records: number }> {
+    const { records } = this.#contents
+    return this.#durable({ payments: [...this.#payments.values()], records })
+  }
+
+  /** For each record, its payment as it was afterwards. The last ones may wait for the disk. */
+  get history(): readonly Payment[] {
+    return this.#contents.history
   }
 
   /** Up to `limit` of them, from that place on. New payments come last. */

@@ -149,9 +149,14 @@ export function withRecord(before: Payment | undefined, record: LedgerRecord): P
 /** What the lines of a ledger add up to. */
 export class Contents {
   readonly payments: Map<string, Payment> = new Map()
-  /** Those of payments. */
-  records = 0
+  /** For each record of a payment, that payment as it was afterwards. */
+  readonly history: Payment[] = []
   binding: BindingRecord | undefined
+
+  /** Those of payments. */
+  get records(): number {
+    return this.history.length
+  }
 
   /** Adds the next line of a file, unless it cannot be that. */
   readonly accepts = (record: unknown): boolean => {
@@ -168,7 +173,7 @@ export class Contents {
   add(record: LedgerRecord): Payment {
     const payment = withRecord(this.payments.get(record.reference), record)
     this.payments.set(record.reference, payment)
-    this.records += 1
+    this.history.push(payment)
     return payment
   }
 }

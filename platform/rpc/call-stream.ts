@@ -13,6 +13,7 @@ import {
 import type { Deadline, OlderData } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { MESSAGE_MAX_BYTES } from './channel.ts'
+import { hearOfCut, latestCut } from './cut-number.ts'
 import { decodeError, errorFromStatus } from './errors.ts'
 import type { Answer__Output, Call } from './gen/index.ts'
 import { metadataFor } from './group-identity.ts'
@@ -120,6 +121,7 @@ export class CallStream {
           expects,
           readsMore: true,
           maxAgeMs: older?.maxAgeMs ?? 0,
+          cut: latestCut(),
         },
         encoded.length + ENVELOPE_BYTES,
       )
@@ -178,6 +180,7 @@ export class CallStream {
     })
     const open: OpenStream = { stream, packer, calls: new Map(), openedAtMs, lastAnswerAtMs: 0 }
     stream.on('data', (answer: Answer__Output) => {
+      hearOfCut(answer.cut)
       if (answer.leader !== undefined) this.#options.onLeader?.(answer.leader)
       for (const one of [answer, ...answer.more]) settle(open, one)
     })

@@ -8,6 +8,7 @@ import { type Role, roles } from '../secrets/cluster-secret.ts'
 import type { RequestLog } from '../observability/request-log.ts'
 import { callerOf, type MayCall, refusalOf, type RpcService } from './authorization.ts'
 import { MESSAGE_MAX_BYTES } from './channel.ts'
+import { believedCut, hearOfCut, latestCut } from './cut-number.ts'
 import { encodeError } from './errors.ts'
 import type { Answer, Call__Output, CallsHandlers } from './gen/index.ts'
 import { Packer } from './packing.ts'
@@ -119,6 +120,7 @@ class OpenStream {
       this.#answer(call.id, { ok: false, error: refusal })
       return
     }
+    hearOfCut(believedCut(call.cut, latestCut()))
     this.#openCalls += 1
     const { maxAgeMs } = call
     let ageMs = 0
@@ -200,6 +202,7 @@ class OpenStream {
     const leader = this.#served.leader()
     if (leader !== undefined) answer.leader = leader
     answer.readsMore = true
+    if (latestCut() > 0) answer.cut = latestCut()
     // Reads no further calls until the caller has read its answers.
     if (!this.#stream.write(answer, onWritten)) this.#stream.pause()
   }

@@ -19,6 +19,7 @@ import { stateVersion } from '../state-machine/versions.ts'
 import type { TableShape } from '../transfer/export-files.ts'
 import type { BegunExport } from '../transfer/exports.ts'
 import { stateTables } from '../transfer/state-schema.ts'
+import { type ChangesOptions, changesHandlers } from './changes.ts'
 import type { BackupDefinition, BackupHandlers } from './gen/index.ts'
 import type { Pause } from './pause.ts'
 
@@ -43,6 +44,7 @@ type BackupServiceOptions = {
   readonly reads: ReadSource
   readonly madeWith: DataSettings
   readonly groupTimeMs: () => number
+  readonly changes: Omit<ChangesOptions, 'requestLog'>
   readonly requestLog: RequestLog
 }
 
@@ -53,6 +55,7 @@ export function backupDefinition(): BackupDefinition {
 export function backupService(options: BackupServiceOptions): RpcService {
   const { log, pause, transfer, groupTimeMs, requestLog } = options
   const implementation: BackupHandlers = {
+    ...changesHandlers({ ...options.changes, requestLog }),
     TakeSnapshot: unary(
       async ({ pause: wanted }, { deadline }) => {
         if (wanted) await pauseGroup(options, wanted, deadline)

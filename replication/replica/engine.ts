@@ -10,6 +10,7 @@ import type { Logger } from '../../platform/observability/log.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
+import type { Unsaved } from '../backup/tail.ts'
 import type { CheckStatus } from '../consistency-check/comparison.ts'
 import type { PassStatus } from '../consistency-check/passes.ts'
 import type { CompareRows } from '../consistency-check/schedule.ts'
@@ -32,7 +33,11 @@ export type Engine<Body extends { readonly type: string }> = {
   /** If its data was put back from a copy. */
   readonly restoredCopy?: RestoredCopy | undefined
   /** What the status shows besides that of the log. */
-  status(): Partial<GroupStatus> & { readonly checkPass?: PassStatus; readonly damage?: string }
+  status(): Partial<GroupStatus> & {
+    readonly checkPass?: PassStatus
+    readonly damage?: string
+    readonly unsaved?: Unsaved | undefined
+  }
   /** Undefined also if the protocol has no leaders. */
   leader(): MemberId | undefined
   lastCheck(): CheckStatus | undefined

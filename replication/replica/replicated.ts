@@ -8,10 +8,12 @@ import { AppError } from '../../common/errors.ts'
 import type { Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Logger } from '../../platform/observability/log.ts'
+import { addGauge } from '../../platform/observability/metrics.ts'
 import { hasTraces } from '../../platform/observability/traces.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { Pause, withPauses } from '../backup/pause.ts'
 import { backupService } from '../backup/service.ts'
+import { Tail } from '../backup/tail.ts'
 import { ConsistencyCheck } from '../consistency-check/consistency-check.ts'
 import { type RunningCheck, startConsistencyCheck } from '../consistency-check/start.ts'
 import { openPasses } from '../consistency-check/stored-progress.ts'
@@ -25,9 +27,10 @@ import { committedBinding } from '../parts/tables.ts'
 import { linkOver } from '../recording/link.ts'
 import { Recorder } from '../recording/recorder.ts'
 import { recordingsService } from '../recording/service.ts'
+import type { Command } from '../state-machine/application.ts'
 import { jsonCommandCodec } from '../state-machine/command-codec.ts'
 import { dateOf } from '../state-machine/date.ts'
-import { endsBatch } from '../state-machine/group-commands.ts'
+import { endsBatch, type GroupBody, isGroupCommand } from '../state-machine/group-commands.ts'
 import { AppliedRefusedEntry } from '../state-machine/verdicts.ts'
 import { PostgresStateTransfer } from '../transfer/state-transfer.ts'
 import { ownDatabaseUrl } from './config.ts'
@@ -144,6 +147,9 @@ async function drive<Body extends { readonly type: string }, M>(
   const halting = await openHalting({ ...opened, addressOf: (id) => addressesOf(id)[0] })
   const { gate, blocking } = halting
   const { founders } = identity
+  const tail = await openTail(opened)
+  const unsavedSeconds = () => (tail.unsaved()?.sinceMs ?? 0) / 1_000
+  addGauge(metrics, 'agora_backup_unsaved_seconds', 'Age of what the store lacks', unsavedSeconds)
   const driver = await openDriver({
     ...protocol,
     createCore: (durable) => protocol.createCore(durable, { founders }),
@@ -152,7 +158,7 @@ async function drive<Body extends { readonly type: string }, M>(
     protocol: plan.protocolName,
     self: self.id,
     commands: plan.commands ?? jsonCommandCodec(),
-    stateMachine: traces?.applyingWith(stateMachine) ?? stateMachine,
+    stateMachine: tail.following(traces?.applyingWith(stateMachine) ?? stateMachine),
     endsBatch,
     gate,
     storage,
@@ -213,10 +219,16 @@ async function drive<Body extends { readonly type: string }, M>(
     reads: database.reads,
     madeWith: plan.madeWith,
     groupTimeMs,
+    changes: {
+      log: driver,
+      tail,
+      part: groupNameOf(plan),
+      groupVersion: () => stateMachine.versions().group,
+    },
     requestLog,
   })
   return {
-    log: blocking.guard(traces?.orderingWith(driver) ?? driver),
+    log: blocking.guard(tail.numbering(traces?.orderingWith(driver) ?? driver)),
     stateMachine,
     reads: database.reads,
     databaseWatch,
@@ -229,6 +241,7 @@ async function drive<Body extends { readonly type: string }, M>(
       ...gate.status(),
       ...blocking.status(),
       checkPass: check.passStatus(),
+      unsaved: tail.unsaved(),
     }),
     leader: () => driver.leader(),
     lastCheck: () => check.status(),
@@ -243,6 +256,29 @@ async function drive<Body extends { readonly type: string }, M>(
     },
     prepareToStop: () => driver.prepareToStop(),
   }
+}
+
+async function openTail<Body extends { readonly type: string }, M>(
+  opened: Opened<Body, M>,
+): Promise<Tail<Command<Body | GroupBody>>> {
+  const { plan, dataDir, database, stops, logger } = opened
+  const tail = await Tail.open<Command<Body | GroupBody>>(
+    {
+      folder: join(dataDir, 'tail'),
+      part: groupNameOf(plan),
+      isChange: (command) =>
+        !isGroupCommand(command) && !plan.application.isHousekeeping?.(command.body as Body),
+      // The state machine of a measurement has no such table.
+      readCut: async () =>
+        plan.openStateMachine === undefined
+          ? (await database.probes.query('SELECT * FROM state.cut')).rows[0]
+          : undefined,
+      logger,
+    },
+    (await database.stateMachine.position()).index,
+  )
+  stops.add(() => tail.files.close())
+  return tail
 }
 
 /** Rows with the effect of a refused entry are never used again. Never rejects. */

@@ -1,5 +1,6 @@
 /** What a replica reports about itself and its group, for people and dashboards. */
 import type { MemberId } from '../../common/member.ts'
+import type { Unsaved } from '../backup/tail.ts'
 import type { CheckStatus } from '../consistency-check/comparison.ts'
 import type { PassStatus } from '../consistency-check/passes.ts'
 import type { DataSettings, GroupStatus } from '../replicated-log.ts'
@@ -30,6 +31,8 @@ export type ReplicaStatus = Reported & {
   readonly checkPass?: PassStatus
   /** What PostgreSQL has said about a damaged table or index of this replica. */
   readonly damage?: string
+  /** Undefined unless the changes follow a backup. */
+  readonly unsaved?: Unsaved | undefined
 }
 
 /** A ReplicaStatus as JSON, and the metrics if the request asks for them. */

@@ -34,6 +34,8 @@ export type RequestContext = {
    * refusal is stored: without it, a late copy could succeed after its caller has been told "no".
    */
   readonly isIdempotent?: true | undefined
+  /** Since version 26: the number of a cut (cut.ts) that lies before this command. */
+  readonly cut?: number | undefined
 }
 
 /** `body` is the application's, told apart by its `type`. */
@@ -136,6 +138,8 @@ export interface Application<Body extends { readonly type: string }> {
    * the backup is lost here, but not outside. Must be deterministic.
    */
   restored?(tables: TableSession, restored: Restored): Promise<void>
+  /** Whether Agora orders this by itself when nobody trades. It causes no request to the store. */
+  isHousekeeping?(body: Body): boolean
   /** Tell an older copy of the group from the present one (parts/tables.ts). Default: none. */
   readonly progressCounters?: readonly string[]
   /** Which rows readers hear of when they change. Default: there is no feed. */

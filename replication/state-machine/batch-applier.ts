@@ -15,8 +15,15 @@ import {
   type Position,
 } from '../replicated-log.ts'
 import type { AppliedResult, Application, Command, RequestContext } from './application.ts'
+import { type CutRow, cutsSinceVersion, noCut, noteCut } from './cut.ts'
 import { dateOf, dateSinceVersion, withDate } from './date.ts'
-import { type ClockBody, type GroupBody, isClockCommand, isGroupCommand } from './group-commands.ts'
+import {
+  type ClockBody,
+  type GroupBody,
+  isClockCommand,
+  isCutCommand,
+  isGroupCommand,
+} from './group-commands.ts'
 import {
   forgetTimeMs,
   type GroupTime,
@@ -96,7 +103,9 @@ export class BatchApplier<Body extends { readonly type: string }> {
       if (mayEndEarly && beginsIndex && session.workBytes > workMaxBytes) return
       await session.makeRoom()
       let result: AppliedResult
-      if (isGroupCommand(command)) result = await this.#ofGroup(index, command.body)
+      const cut = command.request.cut === undefined ? noCut : await this.#cut(index, command)
+      if (isCutCommand(command)) result = { outcome: succeed(cut), replayed: false }
+      else if (isGroupCommand(command)) result = await this.#ofGroup(index, command.body)
       else if (isRefused) result = await this.#refused(entryAt(batch, place), command.request)
       else {
         const end = isSingly ? place + 1 : batch.length
@@ -108,6 +117,12 @@ export class BatchApplier<Body extends { readonly type: string }> {
       if (isSingly) await session.execute('SELECT', [], [])
       this.results.push(result)
     }
+  }
+
+  async #cut(index: LogIndex, command: Command<Body | GroupBody>): Promise<CutRow> {
+    if (this.applied.versions.group < cutsSinceVersion) return noCut
+    const head = isCutCommand(command) ? command.body.head : undefined
+    return await noteCut({ index, number: command.request.cut ?? 0, head }, this.#session)
   }
 
   async #ofGroup(index: LogIndex, body: GroupBody): Promise<AppliedResult> {

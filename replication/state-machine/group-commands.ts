@@ -7,11 +7,13 @@
  *   hash     each replica hashes its rows, or some of them, as of exactly this position
  *   hashed   the hashes of one replica. Like `hash`, this changes no row.
  *   verdict  whether the operator's attempt to refuse an earlier entry has succeeded (halt/gate.ts)
+ *   cut      carries the number of a cut, and tells how far the store of backups is (cut.ts)
  */
 import { assert } from '../../common/assert.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { EntryId, LogIndex } from '../replicated-log.ts'
 import type { Command } from './application.ts'
+import type { Head } from './cut.ts'
 import type { Readings } from './group-time.ts'
 import type { KeyRange, StateReport } from './state-hash.ts'
 import { stateVersion } from './versions.ts'
@@ -87,7 +89,10 @@ export type VerdictBody = EntryId & {
   readonly isRefused: boolean
 }
 
-export type GroupBody = ClockBody | UpgradeBody | HashBody | HashedBody | VerdictBody
+/** Since version 26. Its result is the CutRow. */
+export type CutBody = { readonly type: 'cut'; readonly head?: Head | undefined }
+
+export type GroupBody = ClockBody | UpgradeBody | HashBody | HashedBody | VerdictBody | CutBody
 
 /** They may be applied twice without harm, so they need no request id and no stored result. */
 const noRequest = { requestId: '', fingerprint: '', retention: 'brief', submittedAtMs: 0 } as const
@@ -124,6 +129,10 @@ export function verdictCommand(body: Omit<VerdictBody, 'type'>): Command<Verdict
   return { request: noRequest, body: { type: 'verdict', ...body } }
 }
 
+export function cutCommand(number: number, head?: Head): Command<CutBody> {
+  return { request: { ...noRequest, cut: number }, body: { type: 'cut', head } }
+}
+
 type AnyCommand = Command<{ readonly type: string }>
 
 export function isClockCommand(command: AnyCommand): command is Command<ClockBody> {
@@ -142,12 +151,17 @@ export function isVerdictCommand(command: AnyCommand): command is Command<Verdic
   return command.body.type === 'verdict'
 }
 
+export function isCutCommand(command: AnyCommand): command is Command<CutBody> {
+  return command.body.type === 'cut'
+}
+
 export function isGroupCommand(command: AnyCommand): command is Command<GroupBody> {
   return (
     isClockCommand(command) ||
     isUpgradeCommand(command) ||
     isCheckCommand(command) ||
-    isVerdictCommand(command)
+    isVerdictCommand(command) ||
+    isCutCommand(command)
   )
 }
 

@@ -74,6 +74,7 @@ const ownTables: ReadonlySet<string> = new Set([
   'group_time',
   'group_date',
   'group_version',
+  'cut',
   'changes',
   'feed',
 ])

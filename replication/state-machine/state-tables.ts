@@ -1,7 +1,7 @@
 /**
  * The tables that every replica has besides its application's. Schema `state` is the same on all
- * replicas: results of requests, clocks, group time, date, version. Schema `replica` is this one's
- * own: the position.
+ * replicas: results of requests, clocks, group time, date, version, cut. Schema `replica` is this
+ * one's own: the position.
  */
 import {
   defineTable,
@@ -13,6 +13,7 @@ import { assert } from '../../common/assert.ts'
 import type { Outcome } from '../../common/errors.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'
 import type { Migration } from './application.ts'
+import { cutSchemaSql } from './cut.ts'
 
 // Results are never updated, so their table reserves no space for that. The small tables do.
 export const stateSchemaSql = `
@@ -49,6 +50,7 @@ export const stateSchemaSql = `
     one     boolean PRIMARY KEY CHECK (one),
     version integer NOT NULL
   );
+  ${cutSchemaSql}
   CREATE TABLE IF NOT EXISTS replica.position (
     one     boolean PRIMARY KEY CHECK (one),
     applied bigint NOT NULL,

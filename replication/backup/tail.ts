@@ -1,0 +1,236 @@
+/**
+ * Keeps what this replica has applied until the store of backups has it, and counts the changes in
+ * it. It begins with the first cut, so a marketplace without automatic backups keeps nothing. It
+ * gives up rather than fail a write (docs/internals/decisions/0082).
+ */
+import type { Logger } from '../../platform/observability/log.ts'
+import { hearOfCut, latestCut } from '../../platform/rpc/cut-number.ts'
+import type { Ordered, ReplicatedLog, StateMachine } from '../replicated-log.ts'
+import type { AppliedResult, Command } from '../state-machine/application.ts'
+import { type CutRow, type Head, noCut } from '../state-machine/cut.ts'
+import { isCutCommand } from '../state-machine/group-commands.ts'
+import { type TailEntry, TailFiles } from './tail-files.ts'
+
+/** Some 40,000 purchases, or 180 of the largest pictures. */
+const usualMaxBytes = 128 * 2 ** 20
+
+type AnyCommand = Command<{ readonly type: string }>
+
+/** What a replica has applied after some position. Times are in ms before now. */
+export type Pending = {
+  /** Whether it has all of those entries. Otherwise the other fields miss some. */
+  readonly isWhole: boolean
+  readonly changes: number
+  /** Of the last change. 0: there is none. */
+  readonly lastIndex: number
+  readonly firstAgoMs?: number | undefined
+  readonly lastAgoMs?: number | undefined
+}
+
+/** What the death of all machines would lose of this group. Times are in ms before now. */
+export type Unsaved = {
+  readonly changes: number
+  /** When the first of them was made. */
+  readonly sinceMs: number | undefined
+  /** When the store last got changes, or the backup that they follow. */
+  readonly savedAtMs: number | undefined
+  /** False: no changes can be stored until a new backup is. */
+  readonly hasBackup: boolean
+  /** False: this member lacks a part of the tail, so `changes` is too low and `sinceMs` too high. */
+  readonly isExact: boolean
+}
+
+export type TailOptions<C> = {
+  readonly folder: string
+  /** Its name in `positions`, such as `products2`. */
+  readonly part: string
+  /** False for what goes on when nobody trades. It waits for the next change. */
+  readonly isChange: (command: C) => boolean
+  /** As the database has it. */
+  readonly readCut: () => Promise<CutRow | undefined>
+  readonly logger: Pick<Logger, 'warn'>
+  readonly maxBytes?: number
+}
+
+/** The changes between two entries that carry the number of a cut. Times of performance.now(). */
+type Tally = {
+  readonly firstIndex: number
+  readonly firstAtMs: number
+  lastIndex: number
+  lastAtMs: number
+  changes: number
+}
+
+export class Tail<C extends AnyCommand> {
+  readonly files: TailFiles<C>
+  readonly #options: TailOptions<C>
+  /** Of the latest cut in the log. */
+  #number = 0
+  #head: Head | null = null
+  #applied: number
+  #tallies: Tally[] = []
+  #isTallyOpen = false
+
+  private constructor(options: TailOptions<C>, applied: number) {
+    this.#options = options
+    this.#applied = applied
+    this.files = new TailFiles(options.folder)
+  }
+
+  /** `applied` is the position of the database. */
+  static async open<C extends AnyCommand>(
+    options: TailOptions<C>,
+    applied: number,
+  ): Promise<Tail<C>> {
+    const tail = new Tail(options, applied)
+    await tail.#readCut()
+    const count = (entry: TailEntry<C>, atMs: number): void =>
+      tail.#count(entry, performance.now() - Math.max(0, Date.now() - atMs))
+    await tail.#orGiveUp(() => tail.files.load(applied, count))
+    if (tail.files.range === undefined) tail.#tallies = []
+    return tail
+  }
+
+  /** The group's latest cut, and its head. */
+  get cut(): Pick<CutRow, 'number' | 'head'> {
+    return { number: this.#number, head: this.#head }
+  }
+
+  /** `position` must be that of a cut. */
+  pendingAfter(position: number): Pending {
+    const { first = Infinity, last = 0 } = this.files.range ?? {}
+    const tallies = this.#tallies.filter(({ firstIndex }) => firstIndex > position)
+    const [oldest, newest, nowMs] = [tallies[0], tallies.at(-1), performance.now()]
+    return {
+      isWhole: first <= position + 1 && last >= Math.max(position, this.#applied),
+      changes: tallies.reduce((sum, { changes }) => sum + changes, 0),
+      lastIndex: newest?.lastIndex ?? 0,
+      firstAgoMs: oldest && Math.round(nowMs - oldest.firstAtMs),
+      lastAgoMs: newest && Math.round(nowMs - newest.lastAtMs),
+    }
+  }
+
+  /** Undefined: no stream has begun. */
+  unsaved(): Unsaved | undefined {
+    const head = this.#head
+    if (head === null) return undefined
+    const { isWhole: isExact, changes, firstAgoMs } = this.pendingAfter(this.#savedUpTo(head))
+    const savedAtMs = Math.max(0, Date.now() - head.atMs)
+    const sinceMs = isExact ? firstAgoMs : savedAtMs
+    return { changes, sinceMs, savedAtMs, hasBackup: !head.isBroken, isExact }
+  }
+
+  /** `log`, which gives a command the number of a cut that is new to the group. */
+  numbering<R>(log: ReplicatedLog<C, R>): ReplicatedLog<C, R> {
+    const numbered = (command: C): C =>
+      latestCut() > this.#number
+        ? { ...command, request: { ...command.request, cut: latestCut() } }
+        : command
+    return {
+      submit: (command, deadline) => log.submit(numbered(command), deadline),
+      barrier: (deadline) => log.barrier(deadline),
+      administer: (action, deadline) => log.administer(action, deadline),
+      status: () => log.status(),
+      close: () => log.close(),
+    }
+  }
+
+  /** `stateMachine`, whose entries go into the tail. */
+  following(stateMachine: StateMachine<C, AppliedResult>): StateMachine<C, AppliedResult> {
+    return {
+      position: () => stateMachine.position(),
+      reload: async () => {
+        const position = await stateMachine.reload()
+        this.#applied = position.index
+        await this.#readCut()
+        return position
+      },
+      apply: async (batch, upTo, positionAt) => {
+        // First, because a read may see the rows before this replica hears of their commit.
+        const number = batch.reduce(
+          (max, { command }) => Math.max(max, command.request.cut ?? 0),
+          0,
+        )
+        this.#hearOf(number)
+        const isKept = number > 0 || this.files.range !== undefined
+        // Beside the batch, so that a crash seldom leaves the database ahead of the tail.
+        const kept = isKept ? this.#orGiveUp(() => this.#keep(batch, upTo.index)) : undefined
+        const results = await stateMachine.apply(batch, upTo, positionAt).finally(() => kept)
+        this.#applied = (await stateMachine.position()).index
+        if (number > 0) await this.#noteCuts(batch, results)
+        return results
+      },
+    }
+  }
+
+  async #keep(batch: readonly Ordered<C>[], upTo: number): Promise<void> {
+    const { files } = this
+    // The tail may have this entry from before it was refused, and nobody must apply it.
+    if (batch.some(({ isRefused }) => isRefused)) return await this.#clear()
+    if (files.range !== undefined && files.range.last < this.#applied) await this.#clear()
+    if (files.sizeBytes > (this.#options.maxBytes ?? usualMaxBytes)) {
+      throw new Error('the store is too far behind')
+    }
+    // A batch that has ended early comes again.
+    const after = files.range?.last ?? this.#applied
+    const entries = Array.from({ length: upTo - after }, (_, n): [number, C[]] => [
+      after + 1 + n,
+      [],
+    ])
+    for (const { index, command } of batch) entries[index - after - 1]?.[1].push(command)
+    await files.append(entries)
+    for (const entry of entries) this.#count(entry, performance.now())
+  }
+
+  #count([index, commands]: TailEntry<C>, atMs: number): void {
+    if (commands.some(({ request }) => request.cut !== undefined)) this.#isTallyOpen = false
+    const changes = commands.filter(this.#options.isChange).length
+    if (changes === 0) return
+    const open = this.#isTallyOpen ? this.#tallies.at(-1) : undefined
+    const latest = { lastIndex: index, lastAtMs: atMs, changes: (open?.changes ?? 0) + changes }
+    if (open !== undefined) Object.assign(open, latest)
+    else this.#tallies.push({ firstIndex: index, firstAtMs: atMs, ...latest })
+    this.#isTallyOpen = true
+  }
+
+  async #noteCuts(batch: readonly Ordered<C>[], results: readonly AppliedResult[]): Promise<void> {
+    for (const [place, { outcome }] of results.entries()) {
+      const { command } = batch[place] as Ordered<C>
+      if (isCutCommand(command) && outcome.ok) this.#head = (outcome.value as CutRow).head
+    }
+    if (this.#head === null) return
+    const saved = this.#savedUpTo(this.#head)
+    this.#tallies = this.#tallies.filter(({ lastIndex }) => lastIndex > saved)
+    await this.#orGiveUp(() => this.files.release(saved))
+  }
+
+  #savedUpTo({ positions }: Head): number {
+    return positions[this.#options.part] ?? 0
+  }
+
+  async #readCut(): Promise<void> {
+    const { number, head } = (await this.#options.readCut()) ?? noCut
+    this.#head = head
+    this.#hearOf(number)
+  }
+
+  #hearOf(number: number): void {
+    this.#number = Math.max(this.#number, number)
+    hearOfCut(number)
+  }
+
+  async #clear(): Promise<void> {
+    this.#tallies = []
+    await this.files.clear()
+  }
+
+  /** Never rejects. */
+  async #orGiveUp(work: () => Promise<void>): Promise<void> {
+    try {
+      await work()
+    } catch (err) {
+      this.#options.logger.warn({ err }, 'this replica drops the changes that wait for the store')
+      await this.#clear().catch(() => undefined)
+    }
+  }
+}
