@@ -10,7 +10,7 @@ import { type DatabaseGroup, type ReplicaGroup, replicaGroups } from '../cluster
 
 const definition = backupDefinition()
 type Methods = typeof definition
-type MethodName = 'TakeSnapshot' | 'Continue' | 'DescribeTarget' | 'Restore'
+type MethodName = keyof Methods
 type RequestOf<Name extends MethodName> = Parameters<Methods[Name]['requestSerialize']>[0]
 type ReplyOf<Name extends MethodName> = ReturnType<Methods[Name]['responseDeserialize']>
 

@@ -1,27 +1,36 @@
-/** Takes backups in the background, whenever operations/backup/automatic/schedule.ts says that one is due. */
+/**
+ * Takes backups in the background: when schedule.ts says that one is due, and when the changes cannot
+ * follow the last one.
+ */
 import { randomInt } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
 import { marketplaceIdOf } from './marketplace.ts'
-import { beginRemembering, listUnlessMissing, MissingDisk, rememberAsUsed } from './missing-disk.ts'
+import { followBackups, type Beside } from './beside.ts'
+import { beginRemembering, listUnlessMissing, rememberAsUsed } from './missing-disk.ts'
 import { intervalAfter, nextTurn, retryAfterMs, type Turn } from './schedule.ts'
-import { saveBackupsState } from '../../cluster/status/backups-state.ts'
+import { type BackupsState, saveBackupsState } from '../../cluster/status/backups-state.ts'
 import { noteName, readNotes, writeNote } from '../store/machines.ts'
 import { backupsAmong } from '../store/names.ts'
 import { openStore } from '../store/open.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { readStatus } from '../../cluster/status/status.ts'
+import { backoff } from '../../../common/backoff.ts'
 import { messageOf } from '../../../common/errors.ts'
-import { pause, unlessAborted } from '../../../platform/abort.ts'
+import { anySignal, pause, unlessAborted } from '../../../platform/abort.ts'
 import { hideSecrets } from '../../../platform/secrets/hide.ts'
 import { say } from '../../../roles/cli/output.ts'
+import { withParts } from '../changes/parts.ts'
 import { callAllGroups } from '../group-calls.ts'
 import { isStoredWithData, type Job, takeBackup } from './take.ts'
 
 /** How often it looks whether the settings have changed. */
 const POLL_MS = 2_000
-/** While the marketplace has no data or takes no writes, or the disk for backups is missing. */
+/** While the marketplace has no data or takes no writes, or the store cannot be read. */
 const NOT_YET_MS = 30_000
+/** How often it looks whether the changes need a new backup, and how soon one is tried again. */
+const WISH_POLL_MS = 1_000
+const wanted = { first: 5_000, max: 3_600_000 }
 
 type Round = Pick<Turn, 'intervalMs' | 'tookMs'> & {
   readonly waitMs: number
@@ -30,42 +39,89 @@ type Round = Pick<Turn, 'intervalMs' | 'tookMs'> & {
 
 type Setting = Omit<Job, 'marketplace'>
 
+type Duty = Omit<Beside, 'wantBackup'> &
+  Pick<Job, 'store'> & { readonly wish: { isWanted: boolean } }
+
+/** Such a try has not paused the marketplace, so the next may follow soon. */
+class StoreIsAway extends Error {}
+
 /** Runs the duty `backups`. With other settings for them, it ends, and is then started again. */
-export async function makeBackups(current: () => Cluster, signal: AbortSignal): Promise<void> {
+export async function makeBackups(current: () => Cluster, stop: AbortSignal): Promise<void> {
   const { backups: config, dataDir } = current().config
   if (config === undefined) return
-  const isCurrent = (): boolean =>
-    !signal.aborted && isDeepStrictEqual(current().config.backups, config)
+  const outdated = new AbortController()
+  const watch = setInterval(() => {
+    if (!isDeepStrictEqual(current().config.backups, config)) outdated.abort()
+  }, POLL_MS)
+  const signal = anySignal(stop, outdated.signal)
   const store = openStore(config.store, signal)
   beginRemembering({ cluster: current(), config, store })
-  const hesitation = randomInt(1_000) / 1_000
+  const { intervalMs } = config
+  let state: BackupsState = { configuredMs: intervalMs, intervalMs, tookMs: 0, isOnDataDisk: false }
+  const report = (news: Partial<BackupsState>): void => {
+    const [before, now] = [state, { ...state, ...news }]
+    state = now
+    if (now.problem !== before.problem) say(now.problem ?? 'Backups work again.')
+    if (Boolean(now.changesProblem) !== Boolean(before.changesProblem)) {
+      say(now.changesProblem ?? 'Changes are stored again.')
+    }
+    if (JSON.stringify(now) !== JSON.stringify(before)) saveBackupsState(dataDir, now)
+  }
+  saveBackupsState(dataDir, state)
+  const wish = { isWanted: false }
+  const wantBackup = (): void => {
+    wish.isWanted = true
+  }
+  const duty = { cluster: current, config, hesitation: randomInt(1_000) / 1_000, signal, report }
+  const following = followBackups({ ...duty, wantBackup })
+  try {
+    await takeInTurn({ ...duty, store, wish })
+  } finally {
+    clearInterval(watch)
+    outdated.abort()
+    await following
+  }
+}
+
+async function takeInTurn(duty: Duty): Promise<void> {
+  const { config, store, signal, wish, report } = duty
   let failures = 0
   let last = notYet(config)
-  while (isCurrent()) {
-    const setting = { cluster: current(), config, store, signal }
-    const before = last
+  while (!signal.aborted) {
+    const setting = { cluster: duty.cluster(), config, store, signal }
     try {
       // A share that hangs does not follow the signal, and must not keep Agora from stopping.
-      const round = await unlessAborted(doRound(setting, hesitation), signal)
+      const round = await unlessAborted(doRound(setting, duty.hesitation), signal)
       if (round !== undefined) failures = 0
-      last = round ?? { ...before, waitMs: notYet(config).waitMs }
+      last = round ?? { ...last, waitMs: notYet(config).waitMs }
     } catch (error) {
       if (signal.aborted) return
       failures += 1
       const problem = `The last backup has failed. ${hideSecrets(messageOf(error))}`
       const waitMs =
-        error instanceof MissingDisk
+        error instanceof StoreIsAway
           ? notYet(config).waitMs
-          : retryAfterMs(failures, before.intervalMs)
-      last = { ...before, problem, waitMs }
+          : retryAfterMs(failures, last.intervalMs)
+      last = { ...last, problem, waitMs }
     }
-    const { waitMs, ...state } = last
-    if (state.problem !== before.problem) say(state.problem ?? 'Backups work again.')
+    const { waitMs, intervalMs, tookMs, problem } = last
     const isOnDataDisk = await unlessAborted(isStoredWithData(setting), signal)
-    saveBackupsState(dataDir, { ...state, configuredMs: config.intervalMs, isOnDataDisk })
+    report({ intervalMs, tookMs, problem, isOnDataDisk })
     const endAtMs = performance.now() + waitMs
-    while (isCurrent() && performance.now() < endAtMs) {
-      await pause(Math.min(POLL_MS, endAtMs - performance.now()), signal)
+    // Until a backup is stored, every change is at risk. But each try pauses the marketplace.
+    const soonestAtMs = performance.now() + (failures > 0 ? backoff(failures - 1, wanted) : 0)
+    wish.isWanted = false
+    while (!signal.aborted && performance.now() < endAtMs) {
+      await pause(Math.min(WISH_POLL_MS, endAtMs - performance.now()), signal)
+      if (!wish.isWanted || performance.now() < soonestAtMs) continue
+      wish.isWanted = false
+      if (
+        await unlessAborted(
+          hasData(duty.cluster()).catch(() => false),
+          signal,
+        )
+      )
+        break
     }
   }
 }
@@ -78,7 +134,9 @@ function notYet({ intervalMs }: BackupsConfig): Round {
 async function doRound(setting: Setting, hesitation: number): Promise<Round | undefined> {
   const { cluster, config, store } = setting
   // First, so that a wrong store shows before there is anything to lose.
-  const files = await listUnlessMissing(setting)
+  const files = await listUnlessMissing(setting).catch((cause: unknown) => {
+    throw new StoreIsAway(messageOf(cause), { cause })
+  })
   const customers = await readStatus(cluster, 'customers')
   const marketplace = marketplaceIdOf(customers)
   if (marketplace === undefined) return undefined
@@ -88,15 +146,14 @@ async function doRound(setting: Setting, hesitation: number): Promise<Round | un
   const machine = { name, intervalMs: config.intervalMs, hesitation }
   const { dueAtMs, ...turn } = nextTurn({ backups, notes, nowMs: Date.now() }, machine)
   const own = notes.find((note) => note.name === name)
-  const isDue = dueAtMs <= Date.now()
+  const isDue = dueAtMs <= Date.now() || (await needsStream(cluster))
   if (own === undefined || (!isDue && Math.abs(Date.now() - own.writtenAtMs) >= turn.intervalMs)) {
     await writeNote(store, name, own?.last)
   }
   await rememberAsUsed(setting)
   if (!isDue) return { ...turn, waitMs: Math.min(dueAtMs - Date.now(), turn.intervalMs) }
-  const hasAccounts = customers.some((one) => one.replication?.backup?.firstAccountAtMs)
   // Otherwise a start on a new machine, just before its restore, would make the newest backup.
-  if (backups.length === 0 && !hasAccounts && !(await hasGoods(cluster))) return notYet(config)
+  if (backups.length === 0 && !(await hasData(cluster))) return notYet(config)
   const taken = await takeBackup({ ...setting, marketplace }, { isAutomatic: true })
   const { takenAtMs, tookMs, problems } = taken
   const ofNote = await writeNote(store, name, { takenAtMs, tookMs }).then(
@@ -107,8 +164,18 @@ async function doRound(setting: Setting, hesitation: number): Promise<Round | un
   return { intervalMs, tookMs, problem: problems[0] ?? ofNote, waitMs: intervalMs - tookMs }
 }
 
+/** False also if a part does not answer, because a backup would fail then. */
+function needsStream(cluster: Cluster): Promise<boolean> {
+  return withParts(cluster, (parts) => parts.survey()).then(
+    ({ canGoOn }) => !canGoOn,
+    () => false,
+  )
+}
+
 /** Businesses can fill a marketplace through the portals, without any account. */
-async function hasGoods(cluster: Cluster): Promise<boolean> {
+async function hasData(cluster: Cluster): Promise<boolean> {
+  const members = await readStatus(cluster, 'customers')
+  if (members.some((one) => one.replication?.backup?.firstAccountAtMs)) return true
   const [customers, ...products] = callAllGroups(cluster)
   try {
     const targets = await Promise.all(products.map((group) => group.describeTarget('')))

@@ -4,7 +4,7 @@
  * use, and such a folder is refused if it has lost its files or its mount.
  */
 import { existsSync } from 'node:fs'
-import { realpath, stat } from 'node:fs/promises'
+import { opendir, realpath, stat } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
 import { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
@@ -39,23 +39,35 @@ export class MissingDisk extends AppError {}
 
 /** Like `store.list()`, but rejects with MissingDisk. */
 export async function listUnlessMissing(own: StoreOfMachine): Promise<StoredFile[]> {
-  const { config, store } = own
-  const { isUsed, mountPoint } = recall(own)
-  if (config.store.kind !== 'folder' || !isUsed) return await store.list()
-  const refuse = (reason: string): never => {
-    const message =
-      `Cannot use ${store.place}: ${reason}. Mount its disk, and backups go on by themselves. ` +
-      'If you have put in a new disk, make that folder on it, and run ./agora backup --now --new-disk'
-    throw new MissingDisk('UNAVAILABLE', { message })
-  }
-  const { path } = config.store
-  if (await isAbsent(path)) refuse('it does not exist')
-  const files = await store.list()
-  if (files.length === 0) refuse('its backups are gone')
+  await requireDisk(own)
+  const files = await own.store.list()
+  if (files.length === 0 && usedFolder(own) !== undefined) refuse(own, 'its backups are gone')
+  return files
+}
+
+/** Rejects with MissingDisk. It is quick, however many files the folder has. */
+export async function requireDisk(own: StoreOfMachine): Promise<void> {
+  const { path, mountPoint } = usedFolder(own) ?? {}
+  if (path === undefined) return
+  if (await isAbsent(path)) refuse(own, 'it does not exist')
+  if (await isEmpty(path)) refuse(own, 'its backups are gone')
   // An earlier mishap may have left backups in the folder that the disk covers.
   const isUnmounted = mountPoint !== undefined && !isWithin(await mountPointOf(path), mountPoint)
-  if (isUnmounted) refuse(`no disk is mounted at ${mountPoint}`)
-  return files
+  if (isUnmounted) refuse(own, `no disk is mounted at ${mountPoint}`)
+}
+
+function usedFolder(own: StoreOfMachine): (Memory & { readonly path: string }) | undefined {
+  const { store } = own.config
+  if (store.kind !== 'folder') return undefined
+  const memory = recall(own)
+  return memory.isUsed ? { ...memory, path: store.path } : undefined
+}
+
+function refuse({ store }: StoreOfMachine, reason: string): never {
+  const message =
+    `Cannot use ${store.place}: ${reason}. Mount its disk, and backups go on by themselves. ` +
+    'If you have put in a new disk, make that folder on it, and run ./agora backup --now --new-disk'
+  throw new MissingDisk('UNAVAILABLE', { message })
 }
 
 /** Call it when the store has files, and listUnlessMissing() or the operator has accepted it. */
@@ -101,6 +113,12 @@ const isAbsent = (path: string): Promise<boolean> =>
     () => false,
     ({ code }) => code === 'ENOENT',
   )
+
+/** False if it cannot be read: whoever uses it then says why. */
+async function isEmpty(path: string): Promise<boolean> {
+  const folder = await opendir(path).catch(() => undefined)
+  return (await folder?.read().finally(() => folder.close())) === null
+}
 
 /** The highest folder above `path` that is on the same file system. */
 async function mountPointOf(path: string): Promise<string> {

@@ -21,6 +21,8 @@ import { isAlive } from '../../../platform/postgres/processes.ts'
 import { makePrivateFolder } from '../../../platform/private-folder.ts'
 import { type Failures, fromAnyMember } from '../any-member.ts'
 import { copyAll } from '../backup.ts'
+import { withParts } from '../changes/parts.ts'
+import { beginStream, placeOfBackup } from '../changes/stream.ts'
 import { recordBackup } from '../completed.ts'
 import { BackupWriter, type Totals } from '../file.ts'
 import { validateOwn } from '../read.ts'
@@ -63,18 +65,20 @@ export async function takeBackup(
   const removeAtExit = (): void => removeWorkFile(path)
   process.once('exit', removeAtExit)
   try {
+    const { serial, head } = await withParts(cluster, (parts) => placeOfBackup(parts, job))
     const { totals, sizeBytes } = await fromAnyMember((failures) =>
       copyInto(path, { cluster, signal }, failures),
     )
     const { header, lineage } = await validateOwn(path, signal)
     const { takenAt } = header
-    const name = backupName(marketplace, takenAt, 0)
-    const about = { marketplace, lineage, takenAt, totals, carried: carriedBy(job.cluster) }
+    const name = backupName(marketplace, takenAt, serial, { beginsStream: head !== undefined })
+    const about = { marketplace, serial, lineage, takenAt, totals, carried: carriedBy(job.cluster) }
     await store.write(name, untilAborted(seal(path, about, config.key), signal), sizeBytes)
     const takenAtMs = Date.parse(takenAt)
     const tookMs = Math.round(performance.now() - startedAtMs)
     const isWithData = await isStoredWithData(job)
     const problems = [
+      ...(head ? await withParts(cluster, (parts) => beginStream(parts, head)) : []),
       ...(await recordBackup(cluster, { totals, sizeBytes }, { isAutomatic, isWithData })),
       ...(await thinOut(job, { name, isAutomatic })),
     ]

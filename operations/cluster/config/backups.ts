@@ -12,6 +12,8 @@ export type BackupsConfig = {
   readonly store: StoreConfig
   readonly key: MachineKey
   readonly intervalMs: number
+  /** Within this time, a change is in the store. */
+  readonly changesMs: number
   readonly keepDays: number
 }
 
@@ -30,6 +32,7 @@ export const keepDaysMax = 3_650
 export function backupsConfig(read: ConfigReader): { readonly backups: BackupsConfig | undefined } {
   const { store } = storeConfig(read)
   const intervalMs = Math.round(read.fraction('BACKUP_INTERVAL_MINUTES', 60, [0.1, 1_440]) * 60_000)
+  const changesMs = read.integer('BACKUP_CHANGES_SECONDS', 10, [2, 3_600]) * 1_000
   const keepDays = read.integer('BACKUP_KEEP_DAYS', 28, [1, keepDaysMax])
   const given = read.optional('BACKUP_KEY')
   const key = parseMachineKey(given ?? '')
@@ -43,7 +46,7 @@ export function backupsConfig(read: ConfigReader): { readonly backups: BackupsCo
       'nothing, because the engine postgres uses the backups of PostgreSQL',
     )
   }
-  return { backups: store && key && { store, key, intervalMs, keepDays } }
+  return { backups: store && key && { store, key, intervalMs, changesMs, keepDays } }
 }
 
 /** Where the backups are. A restore needs no more than this, and the operator's key file. */

@@ -1,0 +1,212 @@
+/** Asks the groups and the ledger what the store lacks, takes cuts, and fetches what lies between. */
+import { AppError, awaitsUpgrade, errorTable } from '../../../common/errors.ts'
+import type { Member } from '../../../common/host-port.ts'
+import type { Positions } from '../../../common/positions.ts'
+import type { LedgerChanges, LedgerCutReply, LedgerLine } from '../../../payment-soap/changes.ts'
+import { connectToLedger, type LedgerClient } from '../../../payment-soap/ledger-client.ts'
+import type { ChangesReport } from '../../../replication/backup/changes.ts'
+import type { Head } from '../../../replication/state-machine/cut.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+import { withPresentMembers } from '../../cluster/groups/present.ts'
+import { callAllGroups, type GroupCalls } from '../group-calls.ts'
+
+/** Short, because another member may answer in time. */
+const callTimeoutMs = 2_000
+/** For a megabyte of entries. */
+const readTimeoutMs = 10_000
+const CUT_ATTEMPTS = 5
+
+export type Survey = {
+  /** Of the latest cut of the customers group. */
+  readonly number: number
+  readonly head: Head | undefined
+  /** Whether a piece can follow the head. */
+  readonly canGoOn: boolean
+  /** For each part, the position of its last change after the head, if it has one. */
+  readonly changedAt: Positions
+  /** How long the oldest of the groups' changes has waited. */
+  readonly waitedMs: number
+}
+
+export type TakenCut = Pick<Head, 'serial' | 'positions' | 'ledgerMark'> & {
+  /** When the last change before it was made. */
+  readonly atMs: number
+}
+
+/** Methods reject with an AppError. During an upgrade, its details have `awaitsUpgrade`. */
+export class Parts {
+  /** Customers first. */
+  readonly #groups: readonly GroupCalls[]
+  readonly #ledger: LedgerClient
+  /** The members that have answered last. */
+  readonly #chosen = new Map<GroupCalls, Member>()
+  /** The highest that any part has told. */
+  #number = 0
+  #ledgerRun = ''
+
+  /** `cluster` must have the present members. */
+  constructor(cluster: Cluster) {
+    this.#groups = callAllGroups(cluster)
+    this.#ledger = connectToLedger(cluster.config)
+  }
+
+  async survey(): Promise<Survey> {
+    const [customers, ...products] = this.#groups as [GroupCalls, ...GroupCalls[]]
+    const first = await this.#describe(customers, undefined)
+    const { number, head } = first
+    const positionOf = (part: string): number => head?.positions[part] ?? 0
+    const [ledger, ...others] = await Promise.all([
+      this.#askLedger<LedgerChanges>('changes', { after: positionOf('ledger'), number }),
+      ...products.map((group) => this.#describe(group, positionOf(group.group))),
+    ])
+    const reports = [first, ...others]
+    this.#ledgerRun = ledger.run
+    this.#number = Math.max(this.#number, ledger.number, ...reports.map((one) => one.number))
+    const pending = reports.map((report) => report.pending)
+    const hasSameParts = Object.keys(head?.positions ?? {}).length === this.#groups.length + 1
+    const isWhole = pending.every((one) => one.isWhole) && ledger.mark === head?.ledgerMark
+    return {
+      number,
+      head: head ?? undefined,
+      canGoOn: head?.isBroken === false && hasSameParts && isWhole,
+      changedAt: this.#byPart(
+        pending.map(({ lastIndex }) => lastIndex),
+        ledger.records,
+      ),
+      waitedMs: Math.max(...pending.map(({ firstAgoMs = 0 }) => firstAgoMs)),
+    }
+  }
+
+  /**
+   * Call survey() first. Its serial is higher than `above`, and than all before. `head` tells the
+   * groups how far the store is.
+   */
+  async cut({ head, above = 0 }: { head?: Head | undefined; above?: number } = {}): Promise<TakenCut> {
+    for (let attempt = 1; attempt <= CUT_ATTEMPTS; attempt += 1) {
+      const cut = await this.#tryCut(Math.max(this.#number, above) + 1, head)
+      if (cut !== undefined) return cut
+    }
+    throw new AppError('UNAVAILABLE', { message: 'Other machines keep taking later cuts' })
+  }
+
+  /** The content of a piece, before it is compressed. */
+  async *lines(from: Positions, upTo: Positions): AsyncGenerator<Uint8Array | string> {
+    for (const calls of this.#groups) {
+      const { group: part } = calls
+      const end = upTo[part] ?? 0
+      yield `${JSON.stringify({ part })}\n`
+      for (let place = { after: from[part] ?? 0, skipBytes: 0 }; place.after < end; ) {
+        const request = { ...place, upTo: end }
+        const { lines, after, skipBytes } = await this.#fromAny(calls, (member) =>
+          calls.ask(member, 'ReadTail', request, readTimeoutMs),
+        )
+        yield lines
+        place = { after, skipBytes }
+      }
+    }
+    yield `${JSON.stringify({ part: 'ledger' })}\n`
+    for (let after = from.ledger ?? 0; after < (upTo.ledger ?? 0); ) {
+      const lines = await this.#askLedger<LedgerLine[]>('tail', { after, upTo: upTo.ledger })
+      if (lines.length === 0) {
+        throw new AppError('UNAVAILABLE', { message: 'The ledger has lost payments' })
+      }
+      yield lines.map((line) => `${JSON.stringify(line)}\n`).join('')
+      after += lines.length
+    }
+  }
+
+  close(): void {
+    for (const one of [...this.#groups, this.#ledger]) one.close()
+  }
+
+  /** Undefined: a part no longer knows where this cut lies. */
+  async #tryCut(number: number, head: Head | undefined): Promise<TakenCut | undefined> {
+    const request = { number, headJson: head === undefined ? '' : JSON.stringify(head) }
+    const cutOf = async (calls: GroupCalls) => {
+      const reply = await this.#fromAny(calls, (member) =>
+        calls.ask(member, 'TakeCut', request, callTimeoutMs),
+      )
+      const { lastChangeAgoMs: agoMs } = reply
+      return { ...reply, changedAtMs: agoMs === undefined ? [] : [Date.now() - agoMs] }
+    }
+    const [customers, ...products] = this.#groups as [GroupCalls, ...GroupCalls[]]
+    // Customers first, so that no group drops its tail for a head which customers does not have.
+    const cuts = [await cutOf(customers), ...(await Promise.all(products.map(cutOf)))]
+    const ledger = await this.#askLedger<LedgerCutReply>('cut', { number })
+    const hasRestarted = ledger.run !== this.#ledgerRun
+    this.#ledgerRun = ledger.run
+    this.#number = Math.max(ledger.number, ...cuts.map((one) => one.number))
+    if (hasRestarted || this.#number > number) return undefined
+    const times = cuts.flatMap(({ changedAtMs }) => changedAtMs)
+    return {
+      serial: number,
+      positions: this.#byPart(
+        cuts.map(({ position }) => position),
+        ledger.position,
+      ),
+      ledgerMark: ledger.mark,
+      atMs: times.length > 0 ? Math.max(...times) : Date.now(),
+    }
+  }
+
+  #byPart(ofGroups: readonly number[], ledger: number): Positions {
+    const entries = this.#groups.map(({ group }, place) => [group, ofGroups[place]])
+    return { ...Object.fromEntries(entries), ledger }
+  }
+
+  /** From a member that has the whole tail, if there is one. */
+  async #describe(calls: GroupCalls, after: number | undefined): Promise<ChangesReport> {
+    let lacking: ChangesReport | undefined
+    const describe = async (member: Member): Promise<ChangesReport> => {
+      const request = after === undefined ? {} : { after }
+      const { json } = await calls.ask(member, 'DescribeChanges', request, callTimeoutMs)
+      const report: ChangesReport = JSON.parse(json)
+      if (report.pending.isWhole || report.head?.isBroken !== false) return report
+      lacking = report
+      throw new AppError('UNAVAILABLE')
+    }
+    return await this.#fromAny(calls, describe).catch((error) => lacking ?? Promise.reject(error))
+  }
+
+  async #fromAny<Reply>(
+    calls: GroupCalls,
+    ask: (member: Member) => Promise<Reply>,
+  ): Promise<Reply> {
+    const chosen = this.#chosen.get(calls)
+    const others = calls.members.filter((member) => member !== chosen)
+    const errors: AppError[] = []
+    for (const member of chosen === undefined ? others : [chosen, ...others]) {
+      try {
+        const reply = await ask(member)
+        this.#chosen.set(calls, member)
+        return reply
+      } catch (error) {
+        if (!(error instanceof AppError && errorTable[error.code].retry === 'elsewhere'))
+          throw error
+        errors.push(error)
+      }
+    }
+    throw errors.find(({ details }) => details.awaitsUpgrade) ?? errors[0]
+  }
+
+  #askLedger<Answer>(path: string, body: object): Promise<Answer> {
+    return this.#ledger.ask<Answer>(path, body, readTimeoutMs).catch((error: AppError) => {
+      // The payment service of 0.5.0 has no such path.
+      throw error.details.notServed ? awaitsUpgrade(error) : error
+    })
+  }
+}
+
+export async function withParts<Result>(
+  cluster: Cluster,
+  work: (parts: Parts) => Promise<Result>,
+): Promise<Result> {
+  const parts = new Parts(await withPresentMembers(cluster))
+  return await work(parts).finally(() => parts.close())
+}
+
+/** For `catch`: there are no cuts until all parts run this version. */
+export function unlessUpgrading(error: unknown): undefined {
+  if (error instanceof AppError && error.details.awaitsUpgrade) return undefined
+  throw error
+}
