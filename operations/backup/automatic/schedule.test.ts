@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { backupName, backupsAmong } from '../store/names.ts'
 import { nextTurn, retryAfterMs } from './schedule.ts'
 
 const minute = 60_000
@@ -53,7 +54,33 @@ describe('the next backup', () => {
   it('does not wait for a date that a wrong clock has given', () => {
     const backups = [backup(-900 * hour), backup(2 * hour)]
     const known = { backups, notes: [note('bob', -900 * hour, 99 * hour)], nowMs }
-    expect(nextTurn(known, ann).dueAtMs).toBe(nowMs - hour)
+    expect(nextTurn(known, ann)).toEqual({ dueAtMs: nowMs, intervalMs: hour, tookMs: 0 })
+  })
+
+  it.each([
+    ['set back a day', -24 * hour],
+    ['set ahead a year', 8_760 * hour],
+  ])('comes in each interval while the clock is %s, and afterwards', (_, errorMs) => {
+    const files: { name: string; sizeBytes: number }[] = []
+    const gaps = new Set<number>()
+    for (let minutes = 0, last = -60; minutes < 100 * 60; minutes += 20) {
+      const isWrong = minutes >= 30 * 60 && minutes < 60 * 60
+      const clockMs = nowMs + minutes * minute + (isWrong ? errorMs + 10 * minute : 0)
+      const known = { backups: backupsAmong(files), notes: [], nowMs: clockMs }
+      if (nextTurn(known, ann).dueAtMs > clockMs) continue
+      const takenAt = new Date(clockMs).toISOString()
+      files.push({ name: backupName('0123456789ab', takenAt, files.length + 1), sizeBytes: 1 })
+      gaps.add(minutes - last)
+      last = minutes
+    }
+    expect([...gaps]).toEqual([60])
+    expect(files).toHaveLength(100)
+  })
+
+  it('is left to the machine that took the last, whatever date another has noted', () => {
+    const notes = [note('ann', 20 * minute, 0), note('bob', minute, 0)]
+    const known = { backups: [backup(20 * minute), backup(minute)], notes, nowMs }
+    expect(nextTurn(known, ann).dueAtMs).toBe(nowMs + 40 * minute)
   })
 
   it('is tried again soon after a failure, and at least once in each interval', () => {

@@ -8,12 +8,12 @@ import type { StoredBackup } from '../store/names.ts'
 
 /** Backups take at most a quarter of the time. */
 const INTERVAL_PER_TOOK = 4
-/** The clocks of machines may differ by so much. A backup that is further ahead is ignored. */
+/** The clocks of machines may differ by so much. A time that is further ahead is wrong. */
 export const CLOCK_SLACK_MS = 60_000
 const RETRY_FIRST_MS = 60_000
 
 export type Known = {
-  /** Of this marketplace, newest first. */
+  /** Of this marketplace, as from backupsAmong(). */
   readonly backups: readonly StoredBackup[]
   readonly notes: readonly MachineNote[]
   readonly nowMs: number
@@ -39,16 +39,21 @@ export function intervalAfter(tookMs: number, configuredMs: number): number {
   return Math.max(configuredMs, INTERVAL_PER_TOOK * tookMs)
 }
 
-export function nextTurn({ backups, notes, nowMs }: Known, machine: Machine): Turn {
+/**
+ * Only the newest backup counts. If the clock was set back since, one is due at once. Earlier ones
+ * say nothing, although the clock passes their times again.
+ */
+export function nextTurn({ backups: [newest], notes, nowMs }: Known, machine: Machine): Turn {
   const isPast = ({ takenAtMs }: { readonly takenAtMs: number }): boolean =>
     takenAtMs <= nowMs + CLOCK_SLACK_MS
-  const [taker] = notes
+  const takers = notes
     .flatMap(({ name, last }) => (last !== undefined && isPast(last) ? { name, ...last } : []))
     .sort((a, b) => b.takenAtMs - a.takenAtMs)
+  // `backup --now` leaves no note.
+  const taker = takers.find(({ takenAtMs }) => takenAtMs === newest?.takenAtMs) ?? takers[0]
   const tookMs = taker?.tookMs ?? 0
   const intervalMs = intervalAfter(tookMs, machine.intervalMs)
-  const newest = backups.find(isPast)
-  if (newest === undefined) return { dueAtMs: nowMs, tookMs, intervalMs }
+  if (newest === undefined || !isPast(newest)) return { dueAtMs: nowMs, tookMs, intervalMs }
   const isOthers = taker !== undefined && taker.name !== machine.name
   // A backup shows in the store only when it is complete.
   const graceMs = isOthers ? (tookMs + intervalMs / 4) * (1 + machine.hesitation) : 0
