@@ -33,16 +33,24 @@ describe('doctor', () => {
     expect(found(note('bob', 3 * hour))).toBe('error: no machine takes them')
   })
 
-  it('counts the backups, and names those of others and of the future', () => {
-    const backups = [backup(-hour), backup(5 * minute)]
-    const findings = describeStored('the bucket', { backups, notes: [], nowMs }, [
-      ...backups,
-      backup(0, 'theirs'),
-    ])
-    expect(findings.map(({ level, found }) => `${level}: ${found}`)).toEqual([
+  it('counts the backups, and says who deletes those of others', () => {
+    const found = (...backups: ReturnType<typeof backup>[]): string[] => {
+      const all = [...backups, backup(hour, 'former'), backup(0, 'running'), backup(0, 'theirs')]
+      const noted = { serial: 0, takenAtMs: nowMs - hour }
+      const predecessors = ['former', 'running'].map((marketplace) => ({ marketplace, ...noted }))
+      const findings = describeStored(
+        'the bucket',
+        { backups, notes: [], nowMs },
+        all,
+        predecessors,
+      )
+      return findings.map(({ level, found }) => `${level}: ${found}`)
+    }
+    expect(found(backup(5 * minute), backup(-hour))).toEqual([
       'ok: 2 in the bucket (2 MB); the newest is 5 min old',
-      'ok: 1 more (1 MB) are of other marketplaces, or from before a restore; only you delete them',
-      'warning: -3600000 ago is dated in the future, so a restore would take it for the newest',
+      'ok: 1 more (1 MB) are from before a restore, and are deleted when their days are over',
+      'ok: 2 more (2 MB) are of other marketplaces, or from before a restore; only you delete them',
     ])
+    expect(found(backup(-hour), backup(5 * minute))[0]).toMatch(/newest is dated in the future$/)
   })
 })

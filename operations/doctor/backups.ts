@@ -9,6 +9,7 @@ import { CLOCK_SLACK_MS, type Known, nextTurn } from '../backup/automatic/schedu
 import { readNotes } from '../backup/store/machines.ts'
 import { backupsAmong, type StoredBackup } from '../backup/store/names.ts'
 import { openStore } from '../backup/store/open.ts'
+import { type Predecessor, readPredecessors, replacedAmong } from '../backup/store/predecessors.ts'
 import type { BackupStore } from '../backup/store/store.ts'
 import { type Cluster, isOnOneMachine } from '../cluster/cluster.ts'
 import { isOnDuty } from '../cluster/duties.ts'
@@ -37,7 +38,8 @@ export async function checkBackups(cluster: Cluster): Promise<Finding[]> {
         notes: await readNotes(store, files, marketplace),
         nowMs: Date.now(),
       }
-      findings.push(...describeStored(store.place, known, all))
+      const predecessors = readPredecessors(cluster.directory.path)
+      findings.push(...describeStored(store.place, known, all, predecessors))
       if (!isOnOneMachine(cluster)) findings.push(describeMachines(known, config.intervalMs))
       else if (!isOnDuty(cluster.directory.path, 'backups')) {
         const advice = 'run ./agora restart --rolling'
@@ -67,33 +69,28 @@ const sizeOf = (backups: readonly StoredBackup[]): string =>
 
 export function describeStored(
   place: string,
-  known: Known,
+  { backups, nowMs }: Known,
   all: readonly StoredBackup[],
+  predecessors: readonly Predecessor[],
 ): Finding[] {
-  const { backups, nowMs } = known
-  const ahead = backups.filter(({ takenAtMs }) => takenAtMs > nowMs + CLOCK_SLACK_MS)
-  const newest = backups[ahead.length]
-  const others = all.filter((one) => !backups.includes(one))
-  const findings = [
-    ok(
-      subject,
-      newest === undefined
-        ? `${place} takes files, and has no backup of this marketplace yet`
-        : `${backups.length} in ${place} (${sizeOf(backups)}); the newest is ` +
-            `${formatAge(Math.max(0, nowMs - newest.takenAtMs))} old`,
-    ),
-  ]
-  if (others.length > 0) {
-    const found = `${others.length} more (${sizeOf(others)}) are of other marketplaces, or from before a restore`
-    findings.push(ok(subject, `${found}; only you delete them`))
-  }
-  if (ahead[0] !== undefined) {
-    const found = `${ahead[0].name} is dated in the future, so a restore would take it for the newest`
-    findings.push(
-      warning(subject, found, 'set the clocks, or delete the backups with a wrong date'),
-    )
-  }
-  return findings
+  const [newest] = backups
+  const ageOf = ({ takenAtMs }: StoredBackup): string =>
+    takenAtMs > nowMs + CLOCK_SLACK_MS
+      ? 'dated in the future'
+      : `${formatAge(Math.max(0, nowMs - takenAtMs))} old`
+  const replaced = replacedAmong(predecessors, all)
+  const foreign = all.filter((one) => !backups.includes(one))
+  const inherited = foreign.filter(({ marketplace }) => replaced.includes(marketplace))
+  const others = foreign.filter((one) => !inherited.includes(one))
+  const more = (some: readonly StoredBackup[], what: string): string[] =>
+    some.length === 0 ? [] : [`${some.length} more (${sizeOf(some)}) are ${what}`]
+  return [
+    newest === undefined
+      ? `${place} takes files, and has no backup of this marketplace yet`
+      : `${backups.length} in ${place} (${sizeOf(backups)}); the newest is ${ageOf(newest)}`,
+    ...more(inherited, 'from before a restore, and are deleted when their days are over'),
+    ...more(others, 'of other marketplaces, or from before a restore; only you delete them'),
+  ].map((found) => ok(subject, found))
 }
 
 /** For a marketplace on several machines. */

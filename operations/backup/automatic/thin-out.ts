@@ -1,27 +1,113 @@
-/** Deletes what the store no longer needs, after a backup. store/thin.ts chooses it. */
-import { assert } from '../../../common/assert.ts'
-import { AppError } from '../../../common/errors.ts'
-import { backupsAmong } from '../store/names.ts'
-import { isAbandoned, surplusBackups } from '../store/thin.ts'
-import type { Job } from './take.ts'
+/**
+ * Deletes what store/thin.ts chooses, after each backup. Backups go before their pieces, so each one
+ * in the store can be rolled forward. A listing of the pieces takes many requests, so an empty file
+ * in the store, the reminder, says when some are to be deleted. Any machine can then go on with that.
+ */
+import { Readable } from 'node:stream'
+import { AppError, messageOf } from '../../../common/errors.ts'
+import { backupsAmong, listPieces, type StoredFile } from '../store/names.ts'
+import { readPredecessors } from '../store/predecessors.ts'
+import type { BackupStore } from '../store/store.ts'
+import { isAbandoned, ownedAmong, surplusBackups, unneededUpTo } from '../store/thin.ts'
 
-/** `name` is of the backup that has just been stored. Resolves with a sentence if the store refuses. */
+const DELETES_AT_ONCE = 8
+
+type Job = {
+  readonly cluster: { readonly directory: { readonly path: string } }
+  readonly config: { readonly keepDays: number }
+  readonly store: BackupStore
+  readonly signal: AbortSignal
+}
+
+/** The pieces of a marketplace that no backup needs. */
+type Unneeded = {
+  readonly marketplace: string
+  readonly upToSerial: number
+  readonly reminders: readonly string[]
+}
+
+type Sweep = { isRunning: boolean; problems: readonly string[] }
+
+/** The last deletion of pieces that this process has begun in the background, in each store. */
+const sweeps = new WeakMap<BackupStore, Sweep>()
+
+const remindersPrefix = (marketplace: string): string => `agora-thinning-${marketplace}-`
+
+/**
+ * `name` is of the backup that has just been stored. After an automatic one, pieces are deleted in
+ * the background, and the next call reports a failure. Resolves with a sentence if the store refuses.
+ */
 export async function thinOut(
-  { store, config }: Job,
-  { name }: { readonly name: string; readonly isAutomatic: boolean },
-): Promise<string[]> {
-  const [latest] = backupsAmong([{ name, sizeBytes: 0 }])
-  assert(latest !== undefined, 'a backup has the name of one')
+  job: Job,
+  { name, isAutomatic }: { readonly name: string; readonly isAutomatic: boolean },
+): Promise<readonly string[]> {
+  let unneeded: Unneeded[]
   try {
-    const stored = backupsAmong(await store.list())
-    for (const { name } of surplusBackups(stored, latest, config.keepDays)) {
-      await store.remove(name)
-    }
+    unneeded = await removeBackups(job, name)
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     return [`The backup is stored, but old ones were not deleted. ${error.message}`]
   }
+  if (!isAutomatic) return await removePieces(job, unneeded)
+  const last = sweeps.get(job.store)
+  if (last?.isRunning) return []
+  const sweep: Sweep = { isRunning: true, problems: [] }
+  sweeps.set(job.store, sweep)
+  void removePieces(job, unneeded).then((problems) => {
+    Object.assign(sweep, { isRunning: false, problems })
+  })
+  return unneeded.length === 0 ? [] : (last?.problems ?? [])
+}
+
+async function removeBackups({ cluster, config, store }: Job, name: string): Promise<Unneeded[]> {
+  const files = await store.list()
+  const all = backupsAmong(files)
+  const owned = ownedAmong(all, name, readPredecessors(cluster.directory.path))
+  if (owned === undefined) return []
+  const surplus = surplusBackups(owned, config.keepDays)
+  const kept = all.filter((one) => !surplus.includes(one))
+  const unneeded: Unneeded[] = []
+  for (const marketplace of [owned.latest.marketplace, ...owned.replaced]) {
+    const reminders = remindersAmong(files, marketplace)
+    const upToSerial = unneededUpTo(marketplace, kept)
+    if (upToSerial > unneededUpTo(marketplace, all)) {
+      // Each has a name of its own, so that a deletion which is under way does not remove it.
+      const reminder = `${remindersPrefix(marketplace)}${owned.latest.serial}`
+      await store.write(reminder, Readable.from([]), 0)
+      reminders.push(reminder)
+    }
+    if (reminders.length > 0) unneeded.push({ marketplace, upToSerial, reminders })
+  }
+  for (const one of surplus) await store.remove(one.name)
   // This takes a permission that many keys lack, and most buckets clear such parts by themselves.
-  await store.removeUnfinished((name) => isAbandoned(name, latest)).catch(() => undefined)
-  return []
+  await store.removeUnfinished((draft) => isAbandoned(draft, owned)).catch(() => undefined)
+  return unneeded
+}
+
+function remindersAmong(files: readonly StoredFile[], marketplace: string): string[] {
+  return files
+    .map(({ name }) => name)
+    .filter((name) => name.startsWith(remindersPrefix(marketplace)))
+}
+
+/** Oldest first. Resolves with a sentence if it fails, and never rejects. */
+async function removePieces(
+  { store, signal }: Job,
+  unneeded: readonly Unneeded[],
+): Promise<string[]> {
+  try {
+    for (const { marketplace, upToSerial, reminders } of unneeded) {
+      const stored = await listPieces(store, marketplace, 0)
+      const pieces = stored.filter(({ serial }) => serial <= upToSerial)
+      for (let at = 0; at < pieces.length; at += DELETES_AT_ONCE) {
+        signal.throwIfAborted()
+        const some = pieces.slice(at, at + DELETES_AT_ONCE)
+        await Promise.all(some.map(({ name }) => store.remove(name)))
+      }
+      for (const name of reminders) await store.remove(name)
+    }
+    return []
+  } catch (error) {
+    return [`The backup is stored, but old changes were not deleted. ${messageOf(error)}`]
+  }
 }

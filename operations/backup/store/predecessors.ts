@@ -55,3 +55,11 @@ export function hasGoneOn(predecessor: Predecessor, backups: readonly StoredBack
       (serial === 0 ? takenAtMs > predecessor.takenAtMs : serial > predecessor.serial),
   )
 }
+
+/** The ids of those that have not gone on, and whose files may therefore be deleted. */
+export function replacedAmong(
+  predecessors: readonly Predecessor[],
+  backups: readonly StoredBackup[],
+): string[] {
+  return predecessors.filter((one) => !hasGoneOn(one, backups)).map((one) => one.marketplace)
+}
