@@ -1,19 +1,25 @@
-import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { sealPiece } from '../backup/changes/piece.ts'
 import { seal } from '../backup/sealed/archive.ts'
 import { newKey, type OperatorKey } from '../backup/sealed/keys.ts'
 import type { MachineKey } from '../cluster/config/backup-key.ts'
 import { openFolderStore } from '../backup/store/folder.ts'
-import { backupName } from '../backup/store/names.ts'
+import { backupName, pieceName } from '../backup/store/names.ts'
+import type { Predecessor } from '../backup/store/predecessors.ts'
 import type { BackupStore } from '../backup/store/store.ts'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
-import { findNamed, findNewest } from './find.ts'
+import { adviceAfter, findBefore, findNamed, findNewest } from './find.ts'
+import { readHistories } from './history.ts'
+import { listBackups } from './list.ts'
+import { predecessorsAfter } from './predecessors.ts'
 
 const folder = folderForEach()
 const store = openFolderStore(folder)
-const [first, second] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb']
+const [first, second, third] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc']
+const YEAR = 8_760
 let key: OperatorKey
 let otherKey: MachineKey
 
@@ -22,9 +28,24 @@ beforeAll(async () => {
   otherKey = (await newKey()).key.machineKey
 })
 
-type Options = { marketplace?: string; accounts?: number; secret?: string; by?: MachineKey }
+beforeEach(() => void vi.setSystemTime(at(100)))
+afterEach(() => {
+  vi.useRealTimers()
+  vi.restoreAllMocks()
+})
 
-const at = (hour: number): string => new Date(Date.UTC(2027, 0, 1, hour)).toISOString()
+type Options = {
+  marketplace?: string
+  accounts?: number
+  purchases?: number
+  secret?: string
+  by?: MachineKey
+  serial?: number
+  lineage?: string[]
+  predecessors?: Predecessor[]
+}
+
+const at = (hour: number): string => new Date(Date.UTC(2027, 0, 1) + hour * 3_600_000).toISOString()
 
 /** Stores a backup of this hour, and resolves with its name. */
 async function put(hour: number, options: Options = {}): Promise<string> {
@@ -33,16 +54,47 @@ async function put(hour: number, options: Options = {}): Promise<string> {
     accounts = 100,
     secret = 'the secret',
     by = key.machineKey,
+    purchases = 0,
+    serial = 0,
+    lineage = serial === 0 ? [] : [`bound ${marketplace}`],
+    predecessors = [],
   } = options
-  const [plain, name] = [join(folder, 'plain'), backupName(marketplace, at(hour))]
+  const [plain, name] = [join(folder, 'plain'), backupName(marketplace, at(hour), serial)]
   writeFileSync(plain, 'rows')
-  const totals = { 'customers.accounts': accounts }
+  const totals = { 'customers.accounts': accounts, 'customers.purchases': purchases }
   const carried = { settings: { CLUSTER_SECRET: secret } }
   await writeFile(
     join(folder, name),
-    seal(plain, { marketplace, takenAt: at(hour), totals, carried }, by),
+    seal(
+      plain,
+      { marketplace, serial, lineage, predecessors, takenAt: at(hour), totals, carried },
+      by,
+    ),
   )
   return name
+}
+
+/** Stores a backup at each of these hours, in this order, with the serials 10, 20, and so on. */
+async function putAll(hours: readonly number[], options: Options = {}): Promise<string[]> {
+  const names: string[] = []
+  for (const hour of hours)
+    names.push(await put(hour, { ...options, serial: 10 * names.length + 10 }))
+  return names
+}
+
+async function putPiece(serial: number, hour: number, stream = 10): Promise<string> {
+  const cuts = [{ atMs: Date.parse(at(hour)), positions: {} }]
+  const about = { marketplace: first, serial, stream, previous: stream, from: {}, cuts }
+  const name = pieceName(first, serial)
+  await writeFile(join(folder, name), sealPiece(Buffer.from('changes'), about, key.machineKey))
+  return name
+}
+
+/** What the backups say of a marketplace that is restored from this backup now. */
+async function restoredFrom(name: string | undefined, marketplace: string): Promise<Options> {
+  const { manifest } = await findNamed(String(name), store, key)
+  const predecessors = predecessorsAfter(manifest, await readHistories(store, key))
+  return { marketplace, predecessors, lineage: [...manifest.lineage, `bound ${marketplace}`] }
 }
 
 const chosen = async (): Promise<string> => (await findNewest(store, key)).name
@@ -109,6 +161,175 @@ describe('the newest backup', () => {
     for (const hour of hours) await put(hour, { ...options, marketplace: second })
     await expect(chosen()).rejects.toThrow(new RegExp(`2 marketplaces.*\n.*${second}.*\n  ${real}`))
   })
+})
+
+describe('within a marketplace, the newest', () => {
+  it.each([
+    ['was set back a day', [30, 31, 8, 9]],
+    ['was a year ahead for a while', [30, 31 + YEAR, 32]],
+  ])('has the highest serial, also if the clock %s', async (_, hours) => {
+    const names = await putAll(hours)
+    expect(await chosen()).toBe(names.at(-1))
+    const advice = await adviceAfter(await findNewest(store, key), store, key)
+    expect(advice).toContain(`add its name and --until now to the command:\n  ${names.at(-2)}`)
+  })
+
+  it('has the most purchases if there are no serials, and of those the latest time', async () => {
+    await put(30, { purchases: 1 })
+    await put(7, { purchases: 5 })
+    const newest = await put(8, { purchases: 5 })
+    expect(await chosen()).toBe(newest)
+  })
+
+  it('has a serial rather than none, unless the groups were not upgraded yet', async () => {
+    const unnumbered = await put(30, { purchases: 5 })
+    await put(8, { serial: 1, lineage: [], purchases: 4 })
+    expect(await chosen()).toBe(unnumbered)
+    const upgraded = await put(9, { serial: 2, purchases: 4 })
+    expect(await chosen()).toBe(upgraded)
+  })
+
+  it.each([
+    ['an old one has a higher serial', 0, backupName(first, at(1), 40)],
+    ['the newest has a lower serial', 2, backupName(first, at(3), 5)],
+    ['the newest has no serial', 2, backupName(first, at(0))],
+  ])('is not guessed if %s in its name', async (_, place, name) => {
+    const names = await putAll([1, 2, 3])
+    renameSync(join(folder, String(names[place])), join(folder, name))
+    await expect(chosen()).rejects.toThrow(`${name} was renamed: it was stored as ${names[place]}.`)
+  })
+
+  it('is missed if it is damaged, whatever its date', async () => {
+    const [older, newest] = await putAll([30, 7])
+    writeFileSync(join(folder, String(newest)), 'rubbish')
+    await expect(chosen()).rejects.toThrow(new RegExp(`^${newest} is damaged.*\n.*\n  ${older}`))
+  })
+})
+
+describe('a restored marketplace', () => {
+  const asked = /marketplaces in .* none has replaced all the others/
+
+  it('follows its predecessor, although it has less data and earlier times', async () => {
+    const [early] = await putAll([30, 31, 32 + YEAR], { accounts: 900 })
+    await putPiece(31, 33 + YEAR)
+    const [restored] = await putAll([9], { ...(await restoredFrom(early, second)), accounts: 1 })
+    expect(await chosen()).toBe(restored)
+    const [again] = await putAll([5], await restoredFrom(restored, third))
+    expect(await chosen()).toBe(again)
+  })
+
+  it('follows a predecessor without serials and lineage in the same way', async () => {
+    const old = await put(30)
+    const [restored] = await putAll([9], { ...(await restoredFrom(old, second)), accounts: 1 })
+    expect(await chosen()).toBe(restored)
+    await put(31)
+    await expect(chosen()).rejects.toThrow(asked)
+  })
+
+  it.each([
+    ['a backup', () => put(1, { serial: 20 })],
+    ['changes', () => putPiece(11, 1)],
+  ])('is not chosen if the original has stored %s since', async (_, goOn) => {
+    const [original] = await putAll([30])
+    await putAll([40], await restoredFrom(original, second))
+    await goOn()
+    await expect(chosen()).rejects.toThrow(asked)
+  })
+
+  it.each([10, 0])('is not chosen beside another from the same backup', async (serial) => {
+    const original = await put(1, { serial })
+    await putAll([2], await restoredFrom(original, second))
+    await putAll([3], await restoredFrom(original, third))
+    await expect(chosen()).rejects.toThrow(asked)
+  })
+
+  it('is known by its lineage after a restore by hand, unless both have run at once', async () => {
+    const [original] = await putAll([1], { accounts: 900 })
+    const byHand = { ...(await restoredFrom(original, second)), predecessors: [], secret: 'new' }
+    const [restored] = await putAll([2], byHand)
+    expect(await chosen()).toBe(restored)
+    await putPiece(11, 3)
+    await expect(chosen()).rejects.toThrow(asked)
+  })
+
+  it('is not passed over if its only backup is damaged, or has a new key', async () => {
+    const [, original] = await putAll([30, 31 + YEAR])
+    const [damaged] = await putAll([9], await restoredFrom(original, second))
+    writeFileSync(join(folder, String(damaged)), 'rubbish')
+    await expect(chosen()).rejects.toThrow(`${damaged} is damaged`)
+    rmSync(join(folder, String(damaged)))
+    const [rekeyed] = await putAll([40], { marketplace: second, by: otherKey })
+    await expect(chosen()).rejects.toThrow(`${rekeyed} was made for another key file`)
+  })
+
+  it('takes only its proven ancestors for predecessors', async () => {
+    await put(0, { marketplace: 'dddddddddddd' })
+    const [original] = await putAll([1])
+    await putPiece(12, 2)
+    const byHand = { ...(await restoredFrom(original, second)), predecessors: [] }
+    const [restored] = await putAll([3], byHand)
+    await putAll([4], await restoredFrom(original, 'eeeeeeeeeeee'))
+    expect((await restoredFrom(restored, third)).predecessors).toEqual([
+      { marketplace: second, serial: 10, takenAtMs: Date.parse(at(3)) },
+      { marketplace: first, serial: 12, takenAtMs: Date.parse(at(1)) },
+    ])
+  })
+})
+
+describe('the backup before a moment', () => {
+  const before = async (hour: number): Promise<string> =>
+    (await findBefore(store, key, Date.parse(at(hour)))).name
+
+  it('may be one of a predecessor, and needs no later one to be whole', async () => {
+    const [oldest, original] = await putAll([1, 2])
+    const [restored, damaged] = await putAll([5, 6], await restoredFrom(original, second))
+    writeFileSync(join(folder, String(damaged)), 'rubbish')
+    expect([await before(1), await before(4), await before(5.5)]).toEqual([
+      oldest,
+      original,
+      restored,
+    ])
+    await expect(before(7)).rejects.toThrow(`${damaged} is damaged`)
+    await expect(before(0)).rejects.toThrow(/No backup in .* is as old as .* The oldest is of/)
+  })
+
+  it.each([
+    ['a day behind', -24],
+    ['a year ahead', YEAR],
+  ])('is none that was taken later while the clock was %s', async (_, error) => {
+    const names = await putAll([30, 31, 32 + error, 33 + error, 34, 35])
+    const found = [await before(30.5), await before(31.5), await before(33.5), await before(34.5)]
+    expect(found).toEqual([names[0], names[1], names[1], names[4]])
+  })
+
+  it('is left to the operator if the clock has shown that time twice', async () => {
+    const names = await putAll([0, 30, 8, 9])
+    await expect(before(8.5)).rejects.toThrow(new RegExp(`twice.*\n  ${names[2]}.*\n  ${names[0]}`))
+  })
+})
+
+it('the list has the true order, and says how far the changes reach', async () => {
+  const listed = async (json: boolean): Promise<string> => {
+    const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
+    await listBackups(store, key, { json })
+    const text = write.mock.calls.map(([chunk]) => chunk).join('')
+    write.mockRestore()
+    return text
+  }
+  const originals = await putAll([30, 7])
+  await putPiece(21, 8)
+  const last = await putPiece(22, 9)
+  const restored = await putAll([2], await restoredFrom(originals[0], second))
+  const { backups, changes } = JSON.parse(await listed(true))
+  expect(backups).toMatchObject([...originals, ...restored].reverse().map((name) => ({ name })))
+  expect(changes).toEqual([
+    { marketplace: second, from: at(2), until: at(2), problem: null },
+    { marketplace: first, from: at(30), until: at(9), problem: null },
+  ])
+  writeFileSync(join(folder, last), 'rubbish')
+  expect(await listed(false)).toMatch(
+    new RegExp(`The changes of ${first} reach to .* ${last} is damaged`),
+  )
 })
 
 it('a named backup is a file, or else a name in the store', async () => {

@@ -1,38 +1,31 @@
 /**
- * Finds the backup to restore: a file, a name in the bucket or folder, or the newest there. It never
- * takes an older backup in place of a newer one unless the operator names it.
+ * Finds the backup to restore: a file, a name in the bucket or folder, the newest there, or the one
+ * before a moment. It never takes an older backup in place of a newer one unless the operator names it.
  */
 import { createReadStream, statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import {
-  isSealed,
-  type Manifest,
-  readManifest,
-  type SealedSource,
-} from '../backup/sealed/archive.ts'
+import { isSealed, readManifest, type SealedSource } from '../backup/sealed/archive.ts'
 import { DamagedBackup, WrongKey } from '../backup/sealed/encrypted-tar.ts'
 import type { OperatorKey } from '../backup/sealed/keys.ts'
-import { backupName, backupsAmong, type StoredBackup } from '../backup/store/names.ts'
+import { CLOCK_SLACK_MS } from '../backup/automatic/schedule.ts'
+import { hasGoneOn } from '../backup/store/predecessors.ts'
 import type { BackupStore } from '../backup/store/store.ts'
+import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
+import { shownTime } from '../../roles/cli/output.ts'
 import { summaryOf } from '../backup/backup.ts'
+import {
+  type Examined,
+  type Found,
+  findStored,
+  type History,
+  type OpenHistory,
+  readHistories,
+} from './history.ts'
+import { inOrderOfSuccession, noteOn, replacedBy } from './predecessors.ts'
 
-export type Found = {
-  /** Its name in the store, or the absolute path of a file. */
-  readonly name: string
-  readonly manifest: Manifest
-  /** Reads it from its beginning. */
-  open(): SealedSource
-}
-
-/** A backup in a store, and what its beginning says. */
-export type Examined = StoredBackup &
-  (
-    | { readonly found: Found; readonly problem?: undefined }
-    | { readonly found?: undefined; readonly problem: WrongKey | DamagedBackup | AppError }
-  )
+export type { Found }
 
 export function requireStore(store: BackupStore | undefined): BackupStore {
   if (store !== undefined) return store
@@ -71,108 +64,110 @@ async function findFile(name: string, key: OperatorKey): Promise<Found> {
   }
 }
 
-async function findStored(name: string, store: BackupStore, key: OperatorKey): Promise<Found> {
-  const open = (): SealedSource => ({ name, chunks: store.read(name) })
-  return { name, open, manifest: await readManifest(open(), key) }
-}
-
-/** Newest first. With `onlyLatest`, a marketplace's backups end at the first that opens. */
-export async function examine(
-  store: BackupStore,
-  key: OperatorKey,
-  { onlyLatest = false, before = Number.POSITIVE_INFINITY } = {},
-): Promise<Examined[]> {
-  const examined: Examined[] = []
-  const opened = new Set<string>()
-  for (const stored of backupsAmong(await store.list())) {
-    if (stored.takenAtMs >= before || (onlyLatest && opened.has(stored.marketplace))) continue
-    const one = await examineOne(stored, store, key)
-    if (one.found !== undefined) opened.add(one.marketplace)
-    examined.push(one)
-  }
-  return examined
-}
-
-async function examineOne(
-  stored: StoredBackup,
-  store: BackupStore,
-  key: OperatorKey,
-): Promise<Examined> {
-  try {
-    const found = await findStored(stored.name, store, key)
-    const { marketplace, takenAt } = found.manifest
-    // Names are not signed, so anybody who can write to the store could pass off an old backup.
-    if (backupName(marketplace, takenAt) === stored.name) return { ...stored, found }
-    throw new DamagedBackup(`${stored.name} was renamed: it is a backup of ${takenAt}.`)
-  } catch (problem) {
-    // The store may refuse a single file, such as one that it has archived.
-    if (
-      problem instanceof WrongKey ||
-      problem instanceof DamagedBackup ||
-      problem instanceof AppError
-    ) {
-      return { ...stored, problem }
-    }
-    throw problem
-  }
-}
-
 /** Throws UsageError if the choice is not obvious, NewerData or AppError. */
 export async function findNewest(store: BackupStore, key: OperatorKey): Promise<Found> {
-  const examined = await examine(store, key, { onlyLatest: true })
-  const candidates = examined.flatMap(({ found }) => found ?? [])
-  const [newest, ...others] = candidates
-  const skipped = examined.slice(0, newest ? examined.findIndex(({ found }) => found) : undefined)
-  const histories = groupBy(backupsAmong(await store.list()), ({ marketplace }) => marketplace)
-  const beganAtMs = (marketplace: string): number =>
-    histories.get(marketplace)?.at(-1)?.takenAtMs ?? 0
-  // One that began after the newest was taken may be its restored self, with a new key file.
-  const mayBeOurs = (marketplace: string): boolean =>
-    newest !== undefined &&
-    (marketplace === newest.manifest.marketplace ||
-      beganAtMs(marketplace) > Date.parse(newest.manifest.takenAt))
-  const failed = skipped.find(
-    ({ problem, marketplace }) => !(problem instanceof WrongKey) || mayBeOurs(marketplace),
-  )
-  if (failed?.problem instanceof AppError) {
+  const backups = await readLine(store, key, Number.POSITIVE_INFINITY)
+  return requireOpened(backups, 0)
+}
+
+/**
+ * The backup from which to roll forward to that moment, in Unix ms. It may be one of a marketplace
+ * that the newest has replaced. Throws like findNewest().
+ */
+export async function findBefore(
+  store: BackupStore,
+  key: OperatorKey,
+  untilMs: number,
+): Promise<Found> {
+  const backups = await readLine(store, key, untilMs)
+  const isBefore = ({ takenAtMs }: Examined): boolean => takenAtMs <= untilMs
+  const shown = (atMs: number): string => shownTime(new Date(atMs).toISOString())
+  // Not the first in the list: a clock that was set back has dated later backups before that moment.
+  const [closest] = backups.filter(isBefore).sort((a, b) => b.takenAtMs - a.takenAtMs)
+  if (closest === undefined) {
+    const oldestMs = Math.min(...backups.map(({ takenAtMs }) => takenAtMs))
     throw new UsageError(
-      `${failed.name} cannot be read. ${failed.problem.message}.\n${aboutEarlier(newest)}`,
+      `No backup in ${store.place} is as old as ${shown(untilMs)}. The oldest is of ${shown(oldestMs)}.`,
     )
   }
-  if (failed !== undefined) {
-    throw new UsageError(`${failed.problem?.message}\n${aboutEarlier(newest)}`)
-  }
-  if (newest === undefined) {
-    throw new UsageError(
-      examined.length === 0
-        ? `There is no backup in ${store.place}.`
-        : `The backups in ${store.place} were made for another key file. Give the one of their marketplace.`,
-    )
-  }
-  const sinceMs = beganAtMs(newest.manifest.marketplace)
-  if (others.every((other) => isSuccessor(newest.manifest, sinceMs, other.manifest))) return newest
+  const place = backups.indexOf(closest)
+  const passed = backups.findLastIndex((one) => !isBefore(one) && !isInFuture(one))
+  if (passed < place) return requireOpened(backups, place)
+  const candidates = [closest, backups.slice(passed).find(isBefore)]
   throw new UsageError(
     [
-      `The key opens the backups of ${candidates.length} marketplaces in ${store.place}. These are ` +
-        'the newest of each. Add the name of the right one to the command:',
-      ...candidates.map(describe),
+      `A clock was set back, so the marketplace has passed ${shown(untilMs)} twice. Add the name ` +
+        'of the backup to begin with to the command. The newer comes first:',
+      ...candidates.flatMap((one) => one?.found ?? []).map(describe),
     ].join('\n'),
   )
 }
 
-/**
- * A restored marketplace has a new id, so the backups of its predecessor stay in the store. It has
- * the same secret, began after that one had ended, and has most of its data.
- */
-function isSuccessor(later: Manifest, sinceMs: number, earlier: Manifest): boolean {
-  const secretOf = ({ carried }: Manifest) => carried.settings.CLUSTER_SECRET
-  const sizeOf = ({ totals }: Manifest): number =>
-    (totals['customers.accounts'] ?? 0) + (totals['customers.purchases'] ?? 0)
-  return (
-    secretOf(later) === secretOf(earlier) &&
-    sinceMs > Date.parse(earlier.takenAt) &&
-    2 * sizeOf(later) > sizeOf(earlier)
+const isInFuture = ({ takenAtMs }: Examined): boolean => takenAtMs > Date.now() + CLOCK_SLACK_MS
+
+/** The backups of the newest marketplace and of all that it has replaced, newest first. */
+async function readLine(
+  store: BackupStore,
+  key: OperatorKey,
+  untilMs: number,
+): Promise<Examined[]> {
+  const { open, closed } = await readHistories(store, key)
+  const line = inOrderOfSuccession(open)
+  const [present] = line
+  const doubtful = closed
+    .filter((one) => mayFollow(one, present))
+    .flatMap(({ backups }) => backups)
+    .find(({ takenAtMs }) => present === undefined || takenAtMs <= untilMs)
+  if (doubtful !== undefined) throw refusalOf(doubtful, present?.newest)
+  if (present === undefined) {
+    throw new UsageError(
+      closed.length === 0
+        ? `There is no backup in ${store.place}.`
+        : `The backups in ${store.place} were made for another key file. Give the one of their marketplace.`,
+    )
+  }
+  if (replacedBy(present, open).size === open.length - 1) {
+    return line.flatMap(({ backups }) => backups)
+  }
+  throw new UsageError(
+    [
+      `The key opens the backups of ${open.length} marketplaces in ${store.place}, and none has ` +
+        'replaced all the others. These are the newest of each. Add the name of the right one to ' +
+        'the command, and --until now for the changes after it:',
+      ...line.map(({ newest }) => describe(newest)),
+    ].join('\n'),
   )
+}
+
+/** Whether a marketplace of which no backup opens may have been restored from the present one. */
+function mayFollow(history: History, present: OpenHistory | undefined): boolean {
+  const { backups } = history
+  const hasOtherKey = backups.some(({ problem }) => problem instanceof WrongKey)
+  if (present === undefined) return !hasOtherKey
+  const noted = noteOn(history, present)
+  if (noted !== undefined && !hasGoneOn(noted, backups)) return false
+  const lastMs = present.backups.find((one) => one.found && !isInFuture(one))?.takenAtMs ?? 0
+  const isLater = ({ takenAtMs }: Examined): boolean => takenAtMs > lastMs
+  // A stranger's backups must not stop each restore. But a restored one may have a new key file.
+  if (hasOtherKey) return backups.every(isLater)
+  return backups.some((one) => one.serial > 0 || isLater(one))
+}
+
+function requireOpened(backups: readonly Examined[], place: number): Found {
+  const wanted = backups[place]
+  assert(wanted !== undefined, 'a marketplace has a backup')
+  if (wanted.found !== undefined) return wanted.found
+  throw refusalOf(wanted, firstOpened(backups.slice(place)))
+}
+
+function refusalOf({ name, problem }: Examined, earlier: Found | undefined): UsageError {
+  const reason =
+    problem instanceof AppError ? `${name} cannot be read. ${problem.message}.` : problem?.message
+  return new UsageError(`${reason}\n${aboutEarlier(earlier)}`)
+}
+
+function firstOpened(backups: readonly Examined[]): Found | undefined {
+  return backups.find(({ found }) => found)?.found
 }
 
 /** What to do about a backup in this store whose data has turned out to be damaged. */
@@ -181,18 +176,18 @@ export async function adviceAfter(
   store: BackupStore,
   key: OperatorKey,
 ): Promise<string> {
-  const older = await examine(store, key, {
-    onlyLatest: true,
-    before: Date.parse(manifest.takenAt),
-  })
-  const usable = older.flatMap(({ found }) => found ?? [])
-  const own = usable.find((one) => one.manifest.marketplace === manifest.marketplace)
-  return aboutEarlier(own ?? usable[0])
+  const { open } = await readHistories(store, key)
+  const own = open.find(({ marketplace }) => marketplace === manifest.marketplace)
+  const line = own === undefined ? open : [own, ...replacedBy(own, open)]
+  const backups = inOrderOfSuccession(line).flatMap((one) => one.backups)
+  const place = backups.findIndex(({ found }) => found?.manifest.takenAt === manifest.takenAt)
+  return aboutEarlier(firstOpened(backups.slice(place + 1)))
 }
 
 function aboutEarlier(earlier: Found | undefined): string {
   if (earlier === undefined) return 'No earlier backup there opens with this key.'
-  return `To restore the one before it, add its name to the command:\n${describe(earlier)}`
+  const what = earlier.manifest.serial === 0 ? 'its name' : 'its name and --until now'
+  return `To restore the one before it, add ${what} to the command:\n${describe(earlier)}`
 }
 
 function describe({ name, manifest }: Found): string {

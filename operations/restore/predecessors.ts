@@ -1,0 +1,116 @@
+/**
+ * Which marketplaces in a store were replaced by which. A restored one has a new id, so the backups
+ * from before the restore stay beside its own.
+ */
+import { AppError } from '../../common/errors.ts'
+import { NewerData } from '../../common/newer-data.ts'
+import type { Manifest } from '../backup/sealed/archive.ts'
+import type { OperatorKey } from '../backup/sealed/keys.ts'
+import { openStore } from '../backup/store/open.ts'
+import { hasGoneOn, type Predecessor, savePredecessors } from '../backup/store/predecessors.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import {
+  type Found,
+  type Histories,
+  type History,
+  type OpenHistory,
+  readHistories,
+} from './history.ts'
+
+/** The newest first: each comes before all that it has replaced, and otherwise by time. */
+export function inOrderOfSuccession(all: readonly OpenHistory[]): OpenHistory[] {
+  const counts = new Map(all.map((one) => [one, replacedBy(one, all).size]))
+  const countOf = (one: OpenHistory): number => counts.get(one) ?? 0
+  return [...all].sort((a, b) => countOf(b) - countOf(a) || b.end.atMs - a.end.atMs)
+}
+
+/** Directly, or through others. */
+export function replacedBy(history: OpenHistory, all: readonly OpenHistory[]): Set<OpenHistory> {
+  const line = new Set([history])
+  for (const later of line) {
+    for (const earlier of all)
+      if (!line.has(earlier) && hasReplaced(later, earlier)) line.add(earlier)
+  }
+  line.delete(history)
+  return line
+}
+
+/** What the restore that made `later` has noted of `earlier`. Only that machine's backups have it. */
+export function noteOn(earlier: History, later: History): Predecessor | undefined {
+  return later.backups
+    .flatMap(({ found }) => found?.manifest.predecessors ?? [])
+    .find(({ marketplace }) => marketplace === earlier.marketplace)
+}
+
+/** Whether `later` descends from `earlier`, and that one has stored nothing since. */
+function hasReplaced(later: OpenHistory, earlier: OpenHistory): boolean {
+  const noted = noteOn(earlier, later)
+  if (noted !== undefined) {
+    return !hasGoneOn(noted, earlier.backups) && earlier.end.serial <= noted.serial
+  }
+  // A restore by hand, or by 0.5.0, notes nothing. Then only times show whether both have run at once.
+  const beganAtMs = later.backups.at(-1)?.takenAtMs ?? 0
+  const endedAtMs = Math.max(earlier.end.atMs, earlier.backups[0]?.takenAtMs ?? 0)
+  if (beganAtMs <= endedAtMs) return false
+  const [ours, theirs] = [later.newest.manifest, earlier.newest.manifest]
+  if (descendsFrom(ours, theirs)) return true
+  const tellsNothing = theirs.lineage.length === 0 || theirs.lineage.join() === ours.lineage.join()
+  return tellsNothing && resembles(ours, theirs)
+}
+
+function descendsFrom({ lineage }: Manifest, earlier: Manifest): boolean {
+  const id = earlier.lineage.at(-1)
+  return id !== undefined && lineage.slice(0, -1).includes(id)
+}
+
+/** For backups without a lineage: it has the same secret, and most of the data. */
+function resembles(later: Manifest, earlier: Manifest): boolean {
+  const secretOf = ({ carried }: Manifest) => carried.settings.CLUSTER_SECRET
+  const sizeOf = ({ totals }: Manifest): number =>
+    (totals['customers.accounts'] ?? 0) + (totals['customers.purchases'] ?? 0)
+  return secretOf(later) === secretOf(earlier) && 2 * sizeOf(later) > sizeOf(earlier)
+}
+
+/**
+ * Call it at the end of a restore from `found`, but not of a rehearsal. The restored marketplace can
+ * then thin out the backups that it has come from. It notes nothing if the store cannot be read.
+ * Throws the error of the file system.
+ */
+export async function rememberPredecessors(
+  { config, directory }: Pick<Cluster, 'config' | 'directory'>,
+  found: Found,
+  key: OperatorKey,
+): Promise<void> {
+  if (config.backups === undefined) return
+  try {
+    const histories = await readHistories(openStore(config.backups.store), key)
+    savePredecessors(directory.path, predecessorsAfter(found.manifest, histories))
+  } catch (error) {
+    if (!(error instanceof AppError || error instanceof NewerData)) throw error
+  }
+}
+
+/** The latest first. Their files will be deleted, so a resemblance is not enough. */
+export function predecessorsAfter(restored: Manifest, { open, closed }: Histories): Predecessor[] {
+  const source = open.find(({ marketplace }) => marketplace === restored.marketplace)
+  const manifests = [
+    restored,
+    ...(source?.backups.flatMap(({ found }) => found?.manifest ?? []) ?? []),
+  ]
+  const noted = manifests.flatMap(({ predecessors }) => predecessors)
+  const ancestors = inOrderOfSuccession(open).filter(({ newest }) =>
+    descendsFrom(restored, newest.manifest),
+  )
+  const ids = [restored, ...ancestors, ...noted].map(({ marketplace }) => marketplace)
+  return [...new Set(ids)].map((marketplace) => {
+    const isIt = (one: History): boolean => one.marketplace === marketplace
+    const { backups = [] } = open.find(isIt) ?? closed.find(isIt) ?? {}
+    const serials = [
+      open.find(isIt)?.end.serial ?? 0,
+      noted.find((one) => one.marketplace === marketplace)?.serial ?? 0,
+      ...backups.map(({ serial }) => serial),
+    ]
+    const takenAtMs = Math.max(0, ...backups.map((one) => one.takenAtMs))
+    return { marketplace, serial: Math.max(...serials), takenAtMs }
+  })
+}
