@@ -19,6 +19,7 @@ export { cartVersion } from './carts/version.ts'
 export { CART_LINES_MAX } from './fields.ts'
 export type * from './gen/index.ts'
 export { backupAction } from './office/backups.ts'
+export { idCounters } from './restored.ts'
 export { CARDS_MAX } from './screening/activity.ts'
 export { SESSION_LEASE_MS } from './sessions/lease.ts'
 

@@ -11,6 +11,8 @@ import { purchases } from './purchases/tables.ts'
 const numbers = ['seller', 'buyer', 'purchase', 'refund']
 const numbersSince13 = ['outbox', 'report', 'action']
 
+export const idCounters: readonly string[] = [...numbers, ...numbersSince13]
+
 /** Somebody may have decided a review since the backup, so its time limit must not do so at once. */
 const REVIEWS_WAIT_MS = 86_400_000
 

@@ -47,10 +47,10 @@ function valuesIn(column: string, { tables }: Header, { group, table, rows }: Ro
   return rows.map((row) => row[place])
 }
 
-export function aboutOpenOrders(count: number): string {
+export function aboutOpenOrders(count: number, moment = 'the backup'): string {
   return (
-    `Open orders: ${count.toLocaleString('en')}. They may have been shipped since the backup. Tell ` +
-    'the sellers to check each one before they send it, and to mark it as shipped if it has left.'
+    `Open orders: ${count.toLocaleString('en')}. Tell the sellers to mark again what they have ` +
+    `shipped since ${moment}, so that nothing is sent twice.`
   )
 }
 

@@ -72,7 +72,8 @@ export function addBackupCommands(program: Command): void {
 
 const restoreHelp = `
 With --key, it needs no marketplace yet. Without a file, it takes the newest backup in the bucket or
-folder of the BACKUP_ variables. Without --key, it fills an empty marketplace that is running.
+folder of the BACKUP_ variables, and all changes after it. With a file, it takes changes only up to
+--until. Without --key, it fills an empty marketplace that is running.
 If it is interrupted, repeat it. See docs/operating/backup.md.
 Exit codes: 0 done, 1 failed, 2 refused, 5 with --key: restored, but the audit finds differences,
 7 the bucket, a group or the payment service does not answer, or the audit had to skip something.`
@@ -84,6 +85,13 @@ function addRestoreCommand(program: Command): void {
     .argument('[file]', 'a backup; with --key also the name of one in the bucket or folder')
     .option('--key <keyfile>', 'the key file that opens your encrypted backups')
     .addOption(new Option('--list', 'only list the backups').conflicts(['rehearse', 'yes']))
+    .addOption(
+      new Option(
+        '--until <time>',
+        "go back to a time such as '2027-01-04 22:30', or now",
+      ).conflicts('list'),
+    )
+    .option('--undelete', 'with --until: accounts that operators have deleted since then come back')
     .option('--rehearse', 'try it in a folder of its own, and reach nobody outside')
     .option('--yes', yesHelp)
     .option('--base-port <port>', 'use other ports than the old marketplace', parseCount)
@@ -98,7 +106,8 @@ function addRestoreCommand(program: Command): void {
         process.exitCode = await exitCodeOf(() => restoreWithKey(file, flags))
         return
       }
-      if (flags.list) throw new UsageError('--list needs --key KEYFILE.')
+      const needsKey = ['list', 'until', 'undelete'].find((name) => name in flags)
+      if (needsKey) throw new UsageError(`--${needsKey} needs --key KEYFILE.`)
       if (flags.basePort !== undefined && !flags.rehearse) {
         throw new UsageError('--base-port needs --key KEYFILE or --rehearse.')
       }

@@ -69,11 +69,13 @@ export function planRehearsal(directory: ClusterDirectory, carried: Carried): Pr
 const whyStopped =
   'If the old marketplace still runs, both sell the same goods, and both take payments.'
 
+export const canAsk = (): boolean => process.stdin.isTTY && process.stderr.isTTY
+
 /** `reached`: what the old one loses to this one. Throws UsageError unless a person says so. */
 export async function confirmStopped(reached: readonly string[] = []): Promise<void> {
   if (reached.length > 0) say(`This takes over the old marketplace's ${reached.join(', ')}.`)
   say(whyStopped)
-  if (!process.stdin.isTTY || !process.stderr.isTTY) {
+  if (!canAsk()) {
     throw new UsageError(
       'Nothing was changed. Add --yes when it is stopped for good. To try a backup without ' +
         'harm, use ./agora restore --rehearse.',

@@ -2,6 +2,7 @@
 import type { Cluster } from '../cluster/cluster.ts'
 import { withHome } from '../cluster/consortium/home.ts'
 import { isRehearsal } from '../cluster/directory/rehearsal.ts'
+import { withOffice } from '../cluster/office/calls.ts'
 import { AppError } from '../../common/errors.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { progress } from '../../platform/terminal/progress.ts'
@@ -12,6 +13,7 @@ import { nameMissingPictures } from './pictures.ts'
 import { endRestore, fillAll, needsSettling, type RestoreOptions } from './restore.ts'
 import { disputedIn } from '../settle/disputes.ts'
 import { settle } from '../settle/settle.ts'
+import { type Erasures, repeatErasures } from './until/erasures.ts'
 
 export type Outcome = {
   readonly audit: AuditReport
@@ -23,7 +25,7 @@ export type Outcome = {
 export async function fillAndAudit(
   cluster: Cluster,
   path: string,
-  options: RestoreOptions,
+  options: RestoreOptions & { readonly erasures?: Erasures | undefined },
 ): Promise<Outcome> {
   const { contents, wasInterrupted } = await fillAll(cluster, path, options)
   if (wasInterrupted || needsSettling(cluster, contents, options)) {
@@ -32,6 +34,11 @@ export async function fillAndAudit(
       throw error instanceof AppError ? error.cause : error
     })
   } else await endRestore(cluster, options)
+  const { erasures } = options
+  if (erasures !== undefined) {
+    const erased = progress.begin(() => 'Repeating the later erasures')
+    await withOffice(cluster, (office) => repeatErasures(office, erasures)).finally(erased)
+  }
   if (!isRehearsal(cluster.directory)) await nameMissingPictures(cluster, contents.totals)
   const { paused = [] } = await withHome(cluster, async (home) => home)
   const done = progress.begin(() => 'Auditing the marketplace')

@@ -8,33 +8,73 @@ import { messageOf } from '../../common/errors.ts'
 import { settingsPath } from '../../platform/settings/env-file.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { readText } from '../../platform/text-file.ts'
-import { aboutOpenOrders, aboutPayouts } from '../backup/lost-time.ts'
+import { shownTime } from '../../roles/cli/output.ts'
+import { aboutOpenOrders } from '../backup/lost-time.ts'
 import type { Outcome } from './fill.ts'
+import type { Moment } from './moment.ts'
 import type { Settings } from './settings.ts'
+import { payoutLines, SHOWN_MAX } from './until/report.ts'
 
 /** A sentence, and the commands that belong to it. */
 type Step = readonly [text: string, ...commands: string[]]
 
 const TEXT_CELLS = 92
 
+type Restored = Outcome & {
+  readonly moment: Moment
+  /** Of the lists of what `--until` has undone. */
+  readonly undonePath: string | undefined
+}
+
 /** `settings`: all that `.env` has now. It writes the unit and the Caddyfile of a public shop. */
-export function afterRestore(cluster: Cluster, settings: Settings, outcome: Outcome): string {
-  const { openOrders, pausedPartners } = outcome
+export function afterRestore(cluster: Cluster, settings: Settings, restored: Restored): string {
+  const { openOrders, pausedPartners, moment, undonePath } = restored
+  const time = shownTime(new Date(moment.atMs).toISOString())
   const steps: Step[] = [...startSteps(cluster, settings), backupStep(cluster)]
-  if (openOrders > 0) steps.push([aboutOpenOrders(openOrders)])
-  steps.push([aboutPayouts])
+  if (undonePath !== undefined) {
+    steps.push([
+      `Passwords and operators are as at ${time}. If a vandal was at work, lock them out at once:`,
+      './agora operators list',
+      './agora operators password NAME',
+    ])
+  }
+  if (openOrders > 0) steps.push([aboutOpenOrders(openOrders, time)])
+  steps.push(payoutStep(cluster, restored))
   if (pausedPartners.length > 0) {
     steps.push([
       `Trade with ${pausedPartners.join(', ')} is paused. To go on:`,
       './agora consortium resume',
     ])
   }
-  steps.push(['Catch up on the time since the backup: docs/operating/after-a-restore.md'])
+  if (undonePath !== undefined && moment.rewound?.actions.length) {
+    steps.push([
+      `Repeat what operators have rightly done since then. ${typed(undonePath)} lists it.`,
+    ])
+  }
+  steps.push([`All else after ${time} is lost. What that means: docs/operating/after-a-restore.md`])
   const lines = steps.flatMap(([text, ...commands], place) => [
     ...wrap(text, TEXT_CELLS).map((line, row) => (row === 0 ? `${place + 1}. ` : '   ') + line),
     ...commands.map((command) => `     ${command}`),
   ])
   return `The marketplace is restored, and not running yet. What is left to do:\n${lines.join('\n')}`
+}
+
+function payoutStep({ config }: Cluster, { moment, undonePath = '' }: Restored): Step {
+  const { payouts = [], endAtMs = moment.atMs } = moment.rewound ?? {}
+  const time = shownTime(new Date(endAtMs).toISOString())
+  const unlock = './agora payouts unlock --yes'
+  const others = `any after ${time}, ./agora payouts lock says how to enter them`
+  if (payouts.length === 0) return [`Payouts are locked. If you have made ${others}. Then:`, unlock]
+  const lines = payouts.slice(0, SHOWN_MAX).flatMap((payout) => payoutLines(payout, config))
+  if (payouts.length > SHOWN_MAX) lines.push(`# and ${payouts.length - SHOWN_MAX} more`)
+  return [
+    'Payouts are locked. These were made or marked in the time that is undone. Run the commands of ' +
+      `each one that your bank confirms, or it is paid again. ${typed(undonePath)} has them all. If ` +
+      `you have made ${others}.`,
+    ...lines,
+    '# When none is missing:',
+    unlock,
+  ]
 }
 
 function startSteps({ config, directory }: Cluster, settings: Settings): Step[] {
@@ -84,12 +124,19 @@ function backupStep({ config }: Cluster): Step {
   return [`Backups go on, to ${place}. Take the key file off this machine again.`]
 }
 
-export function afterRehearsal({ directory }: Cluster, { settings }: Carried): string {
+export function afterRehearsal(
+  { directory }: Cluster,
+  { settings }: Carried,
+  undonePath?: string,
+): string {
   const flag = `--data-dir ${typed(directory.path)}`
   const pictures = settings.PICTURES_S3_URL
     ? '\nIt lacks the pictures in the bucket. To check those: ./agora items check-pictures'
     : ''
-  return `The rehearsal has ended. Its copy has all personal data, and reaches nobody outside.${pictures}
+  const undone = undonePath
+    ? `\n${typed(undonePath)} lists the payouts and actions that are undone.`
+    : ''
+  return `The rehearsal has ended. Its copy has all personal data, and reaches nobody outside.${pictures}${undone}
   To look at it:  ./agora up ${flag}
   To delete it:   ./agora down --purge ${flag}`
 }

@@ -14,6 +14,7 @@ import {
   refuseUnfinishedRestore,
   unfinishedRestore,
 } from '../cluster/directory/unfinished-restore.ts'
+import { typed } from '../init/files.ts'
 import { processEnvironment, settingsAtStart } from '../../platform/config.ts'
 import { namesOrNone } from '../../platform/missing-files.ts'
 import { pinFilePattern } from '../../platform/rpc/members/pin.ts'
@@ -49,8 +50,10 @@ export function targetDirectory(options: TargetOptions): ClusterDirectory {
   const hasRealSecret = rehearse && directory.readSecret() !== undefined
   if (hasGroups || hasRealSecret) {
     throw new UsageError(
-      `${path} has the data of a marketplace, and nothing was changed. If you have restored it ` +
-        'already, start it. To restore beside it, name a new folder with --data-dir.',
+      `${path} has the data of a marketplace, and nothing was changed.
+  If you have restored it already:  start it
+  To restore in its place:          stop it, and move it aside: mv ${typed(path)} ${typed(asideOf(path))}
+  To restore beside it:             name a new folder with --data-dir`,
     )
   }
   if (existsSync(join(path, 'payment', 'ledger.jsonl')) && !keepPayments) {
@@ -60,6 +63,12 @@ export function targetDirectory(options: TargetOptions): ClusterDirectory {
     )
   }
   return directory
+}
+
+/** `mv` would put the folder into one that exists. */
+function asideOf(path: string, number = 1): string {
+  const aside = `${path}-old${number === 1 ? '' : `-${number}`}`
+  return existsSync(aside) ? asideOf(path, number + 1) : aside
 }
 
 /** Throws UsageError. */

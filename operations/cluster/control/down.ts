@@ -113,6 +113,7 @@ const clusterFile = new RegExp(
     'automatic-backups/((state|store)\\.json|\\d+\\.gz.*)|(backups|notices|opening)\\.lock|' +
     'running-settings/[\\w.-]+\\.(json|request|answer)|' +
     '(currency|(known-)?members|notices|public|trial)\\.json|has-database-(customers|products\\d*)|' +
+    'undone\\.txt|' +
     'cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|(cluster|keep)-secret)$',
 )
 

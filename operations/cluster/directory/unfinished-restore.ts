@@ -1,6 +1,6 @@
 /**
  * The mark that `./agora restore --key` keeps in a data directory until the data is whole. It keeps
- * other commands out, and tells a repeated restore which backup to go on with.
+ * other commands out, and tells a repeated restore which moment to go on with.
  */
 import { existsSync, rmSync } from 'node:fs'
 import { z } from 'zod'
@@ -12,13 +12,24 @@ import { readJson, RefusedFile } from '../../../platform/text-file.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import type { ClusterDirectory } from '../directory.ts'
 
-const version = 1
+const version = 2
+
+const decidedShape = z.object({
+  /** Of the plain file that fills the groups. */
+  fileId: z.string().optional(),
+  /** See restore/horizon.ts. None: it is exactly the backup, without its changes. */
+  horizon: z.record(z.string(), z.int()).optional(),
+  untilMs: z.int().optional(),
+  undelete: z.boolean(),
+})
 
 const markShape = z.object({
   /** The name of the backup in its bucket or folder, or the absolute path of a file. */
   backup: z.string(),
   /** Tells the backup from every other one, also after it has been copied or renamed. */
   backupId: z.string(),
+  /** Null until the questions are answered. Stored data: version 1 lacks it, and has no changes. */
+  decided: decidedShape.nullable().default({ undelete: false }),
   pid: z.int(),
   identity: z.string().optional(),
 })
@@ -43,7 +54,7 @@ export function isRestoring({ pid, identity }: UnfinishedRestore): boolean {
 
 export function markRestore(
   directory: ClusterDirectory,
-  about: Pick<UnfinishedRestore, 'backup' | 'backupId'>,
+  about: Pick<UnfinishedRestore, 'backup' | 'backupId' | 'decided'>,
 ): void {
   const mark = { version, ...about, pid: process.pid, identity: processIdentity(process.pid) }
   makePrivateFolder(directory.runningSettings)

@@ -150,7 +150,7 @@ describe('commands for trying things', () => {
     const copy = new ClusterDirectory(machine.path('here', 'copy'))
     markPublic(copy, { name: 'Souk' })
     markRehearsal(copy, {})
-    markRestore(new ClusterDirectory(live()), { backup: 'monday', backupId: '1' })
+    markRestore(new ClusterDirectory(live()), { backup: 'monday', backupId: '1', decided: null })
     for (const flag of [' --data-dir copy', '']) {
       expect(await agora(`down --purge${flag}`)).toMatchObject({ code: 0 })
     }

@@ -1,0 +1,184 @@
+/** What a restore decides before it starts a replica. These backups have no changes after them. */
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
+import { HOUR_MS } from '../../common/time.ts'
+import { folderForEach } from '../../platform/testing/temporary-folder.ts'
+import { seal } from '../backup/sealed/archive.ts'
+import { newKey, type OperatorKey } from '../backup/sealed/keys.ts'
+import { openFolderStore } from '../backup/store/folder.ts'
+import { backupName, listPieces, pieceName } from '../backup/store/names.ts'
+import { ClusterDirectory } from '../cluster/directory.ts'
+import { cleanerOf, type Decision, decide, plainPathIn, type SealedOptions } from './decide.ts'
+import { readHorizon, storeUpTo } from './horizon.ts'
+import { readContents } from './restore.ts'
+import { type Contents, payment, writePlain } from './until/rows.fixture.ts'
+
+const { confirm, said } = vi.hoisted(() => ({
+  confirm: vi.fn<(question: string) => Promise<boolean>>(),
+  said: [] as string[],
+}))
+vi.mock('../../platform/terminal/confirm.ts', () => ({ confirm }))
+vi.mock('../../roles/cli/output.ts', async (original) => ({
+  ...(await original()),
+  say: (text: string) => void said.push(text),
+}))
+
+const folder = folderForEach()
+const store = openFolderStore(folder)
+const directory = new ClusterDirectory(join(folder, 'data'))
+const [first, restored] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb']
+const beganAtMs = Date.now() - 10 * HOUR_MS
+const hour = (count: number): number => beganAtMs + count * HOUR_MS
+const terminals = [process.stdin, process.stderr]
+const wereTerminals = terminals.map(({ isTTY }) => isTTY)
+let key: OperatorKey
+
+beforeAll(async () => {
+  key = (await newKey()).key
+})
+
+beforeEach(() => {
+  said.length = 0
+  confirm.mockReset()
+  for (const stream of terminals) stream.isTTY = true
+})
+
+afterEach(() => {
+  for (const [place, stream] of terminals.entries()) stream.isTTY = wereTerminals[place] ?? false
+})
+
+/** Stores a backup of this hour, which is also its serial. Resolves with its name. */
+async function put(serial: number, contents: Contents = {}, lineage = [first]): Promise<string> {
+  const [plain, takenAt] = [join(folder, 'plain'), new Date(hour(serial)).toISOString()]
+  const totals = await writePlain(plain, takenAt, contents)
+  const marketplace = lineage.at(-1) ?? ''
+  const carried = { settings: { CLUSTER_SECRET: 'the secret' } }
+  const about = { marketplace, lineage, serial, takenAt, totals, carried }
+  const name = backupName(marketplace, takenAt, serial)
+  await writeFile(join(folder, name), seal(plain, about, key.machineKey))
+  return name
+}
+
+/** Runs the first half of a restore, whose process then dies. */
+async function run(given: Partial<SealedOptions> = {}): Promise<Decision> {
+  const options = {
+    ...{ backup: undefined, until: undefined, undelete: false, key, store, command: 'restore' },
+    ...{ dataDir: directory.path, rehearse: false, keepPayments: false, json: false },
+    isConfirmed: true,
+    ...given,
+  }
+  const clean = cleanerOf(directory)
+  try {
+    return await decide(directory, options, new AbortController().signal)
+  } catch (error) {
+    clean()
+    throw error
+  } finally {
+    if (existsSync(directory.restoreMark)) {
+      const { identity: _, ...mark } = JSON.parse(readFileSync(directory.restoreMark, 'utf8'))
+      writeFileSync(directory.restoreMark, JSON.stringify(mark))
+    }
+  }
+}
+
+const buyer = (deletion: string | null) => ({
+  'customers.accounts': [{ role: 'buyer', id: 1, username: 'bo', deletion }],
+})
+const deletedByAnn = {
+  ...buyer('done'),
+  'customers.actions': [
+    { serial: 1, at_ms: hour(2), operator: 'ann', action: 'delete account', subject: 'buyer 1' },
+  ],
+}
+
+it('takes what the old marketplace has stored while the question waited', async () => {
+  const earlier = await put(1)
+  let later = ''
+  confirm.mockImplementationOnce(async () => {
+    expect(said.join()).toContain(`Found ${earlier}`)
+    later = await put(2)
+    return true
+  })
+  expect((await run({ isConfirmed: false })).found.name).toBe(later)
+  expect(confirm).toHaveBeenCalledOnce()
+})
+
+it('leaves nothing behind if the answer is no', async () => {
+  await put(1)
+  confirm.mockResolvedValue(false)
+  await expect(run({ isConfirmed: false })).rejects.toThrow('Nothing was changed')
+  expect(existsSync(directory.path)).toBe(false)
+})
+
+it('goes back with the rows of that time, and the payments of the end', async () => {
+  await put(1, { rows: buyer(null), payments: [payment('p')] })
+  await put(2, { rows: buyer('done'), payments: [payment('p', 1), payment('q')] })
+  const { moment } = await run({ until: hour(1.5) })
+  expect(moment).toMatchObject({ atMs: hour(1), rewound: { deleted: [{ id: 1 }] } })
+  const { payments, header } = await readContents(plainPathIn(directory))
+  expect(payments).toEqual([payment('p', 1), payment('q')])
+  expect(header.salvaged).toBeDefined()
+})
+
+it('a second try at going back keeps the payments and the ids of the first', async () => {
+  const ids = (value: number) => ({ 'customers.counters': [{ name: 'buyer', value }] })
+  await put(1, { rows: ids(1) })
+  await put(2, { rows: ids(2), payments: [payment('p')] })
+  await put(3, { rows: ids(50_000_000), payments: [payment('p'), payment('q')] }, [first, restored])
+  const { gap } = await run({ until: hour(1.5) })
+  expect((await readContents(plainPathIn(directory))).payments).toHaveLength(2)
+  expect(gap).toBeGreaterThan(51_000_000)
+})
+
+it('goes back although the end is damaged, and says what it could not check', async () => {
+  await put(1)
+  const damaged = join(folder, await put(2, { payments: [payment('p')] }))
+  writeFileSync(damaged, readFileSync(damaged).subarray(0, -20))
+  expect((await run({ until: hour(1.5) })).moment.atMs).toBe(hour(1))
+  expect(said.join('\n')).toMatch(/is cut or damaged.*erasures after .* cannot be checked/s)
+})
+
+it('asks whether what operators have deleted comes back, and only once', async () => {
+  await put(1, { rows: buyer(null) })
+  await put(2, { rows: deletedByAnn })
+  confirm.mockResolvedValue(true)
+  const options = { until: hour(1.5), isConfirmed: false }
+  expect((await run(options)).undelete).toBe(true)
+  expect(said.join('\n')).toContain('buyer 1 (bo), by ann')
+  expect((await run(options)).undelete).toBe(true)
+  expect(confirm).toHaveBeenCalledTimes(2)
+})
+
+it('where nobody is asked, deletions are repeated', async () => {
+  await put(1, { rows: buyer(null) })
+  await put(2, { rows: deletedByAnn })
+  expect((await run({ until: hour(1.5) })).undelete).toBe(false)
+  await expect(run({ until: hour(1.5), undelete: true })).rejects.toThrow('leave out --undelete')
+})
+
+it('goes on with the same moment and the same end, whatever has arrived since', async () => {
+  await put(1)
+  const end = await put(2, { payments: [payment('p')] })
+  const { fileId } = (await run({ until: hour(1.5) })).moment
+  await put(3, { payments: [payment('p'), payment('q')] })
+  expect((await run({ until: hour(1.5) })).moment.fileId).toBe(fileId)
+  expect((await run()).moment.fileId).toBe(fileId)
+  await expect(run({ until: hour(2.5) })).rejects.toThrow(/half restored to .*leave out --until/s)
+  rmSync(join(folder, end))
+  await expect(run()).rejects.toThrow('from files of the store that have changed since')
+})
+
+it('refuses a named backup that is later than the time', async () => {
+  const backup = await put(2)
+  await expect(run({ backup, until: hour(1) })).rejects.toThrow('was taken after that time')
+})
+
+it('sees no piece that has arrived after it has looked', async () => {
+  await put(1)
+  writeFileSync(join(folder, pieceName(first, 5)), 'a piece')
+  const seen = storeUpTo(store, await readHorizon(store))
+  writeFileSync(join(folder, pieceName(first, 6)), 'a piece')
+  expect((await listPieces(seen, first, 1)).map(({ serial }) => serial)).toEqual([5])
+})

@@ -1,0 +1,82 @@
+/** Works out the plain backup of the moment that is restored, and tells the operator about it. */
+import { shellWord } from '../../platform/postgres/processes.ts'
+import { gapRule } from '../../replication/state-machine/gap.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { say } from '../../roles/cli/output.ts'
+import { summaryOf } from '../backup/backup.ts'
+import { DamagedChanges, type Rolled } from '../backup/changes/roll-forward.ts'
+import { gapSince } from '../backup/lost-time.ts'
+import { readHeader } from '../backup/read.ts'
+import { DamagedBackup } from '../backup/sealed/encrypted-tar.ts'
+import { adviceAfter, type Found } from './find.ts'
+import type { Source, Wanted } from './source.ts'
+import { unpack } from './unpack.ts'
+import { type Rewound, rewind } from './until/rewind.ts'
+import { timeWithZone } from './until/time.ts'
+
+export type Moment = {
+  readonly atMs: number
+  /** Of its plain file. */
+  readonly fileId: string
+  /** Only if `--until` leaves something out. */
+  readonly rewound: Rewound | undefined
+}
+
+type Options = Pick<Wanted, 'key' | 'store'> & {
+  readonly path: string
+  readonly signal: AbortSignal
+  /** The operator's command without the backup's name and `--until`. */
+  readonly command: string
+}
+
+/** Writes it to `path`. Throws UsageError, AppError, or the error of the file system. */
+export async function reachMoment({ found, changes }: Source, options: Options): Promise<Moment> {
+  const { key, path, signal } = options
+  const unpacking = { key, path, signal, store: undefined, ...changes }
+  const rolled = await unpack(found, unpacking).catch(async (error) => {
+    throw await withAdvice(error, found, options)
+  })
+  for (const sentence of aboutChanges({ found, changes }, rolled)) say(sentence)
+  const rewound =
+    changes?.untilMs === undefined ? undefined : await rewind(found, { ...unpacking, ...changes })
+  return { atMs: rolled.reachedAtMs, rewound, fileId: (await readHeader(path)).id }
+}
+
+function aboutChanges({ found, changes }: Source, rolled: Rolled): string[] {
+  const { reachedAtMs, pieces, totals, laterBackup } = rolled
+  if (changes === undefined) {
+    const mayHaveSome = found.manifest.serial > 0
+    return mayHaveSome ? ['The changes after it are left out. To apply them, add --until now.'] : []
+  }
+  const reached =
+    pieces === 0
+      ? `No changes follow it${changes.untilMs === undefined ? '' : ' up to that time'}.`
+      : `With its changes, it goes up to ${timeWithZone(reachedAtMs)}, and has ${summaryOf(totals)}.`
+  if (laterBackup === undefined) return [reached]
+  return [reached, `Its changes end there. What has happened next is only in ${laterBackup}.`]
+}
+
+async function withAdvice(error: unknown, found: Found, options: Options): Promise<unknown> {
+  const { store, key, command } = options
+  if (error instanceof DamagedChanges) {
+    const { message, soundUntilMs } = error
+    return new UsageError(`${message}
+Nothing was changed. If you have another copy of the store, take the file from there.
+To restore what is sound, and lose the rest:
+  ${command} ${shellWord(found.name)} --until ${new Date(soundUntilMs).toISOString()}`)
+  }
+  if (!(error instanceof DamagedBackup) || store === undefined) return error
+  return new UsageError(`${error.message}\n${await adviceAfter(found, store, key)}`)
+}
+
+/**
+ * How many ids to leave out. It counts from the backup, so that it also passes the ids of an earlier
+ * restore of that backup alone. And it passes all that the end of the store is known to have given
+ * out. Throws UsageError if a clock must be wrong.
+ */
+export function gapFor({ manifest }: Found, { atMs, rewound }: Moment, nowMs = Date.now()): number {
+  const usual = gapSince(Math.min(Date.parse(manifest.takenAt), atMs), nowMs)
+  if (rewound === undefined) return usual
+  const afterEnd = gapSince(Math.min(rewound.endAtMs, nowMs), nowMs)
+  return Math.min(Math.max(usual, rewound.idsGivenOut + afterEnd), gapRule.max)
+}
