@@ -119,7 +119,7 @@ groups:
           summary: "The disk of {{ $labels.process }} has only {{ $value | humanize1024 }}B left."
           help: docs/operating/troubleshooting.md#a-full-or-failing-disk
 
-      # These four have the same limits as ./agora status. The disks wait for an hour, because a
+      # These five have the same limits as ./agora status. The disks wait for an hour, because a
       # backup or a transfer that is under way takes space for a while.
       - alert: AgoraNoRoomForTransfer
         expr: >-
@@ -159,6 +159,18 @@ groups:
         annotations:
           summary: There has been no backup for {{ $value | humanizeDuration }}. Run ./agora backup.
           help: docs/operating/backup.md#making-backups
+
+      # A member that has just joined, or that is behind, may report too much. With a
+      # BACKUP_CHANGES_SECONDS above 20, raise the limit to three times that.
+      - alert: AgoraChangesNotSaved
+        expr: max(min by (group) (agora_backup_unsaved_seconds and agora_replica_writable == 1)) > 60
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            A restore now would lose the changes of the last {{ $value | humanizeDuration }}.
+            ./agora status says why they do not reach the store.
+          help: docs/operating/monitoring.md#what-a-restore-would-lose
 
       - alert: AgoraCertificateExpires
         expr: agora_certificate_expiry_timestamp_seconds - time() < 30 * 86400

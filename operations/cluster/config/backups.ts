@@ -28,8 +28,12 @@ export const withoutBackups = {
 
 export const keepDaysMax = 3_650
 
-/** `backups` is undefined unless a bucket or a folder is set. */
-export function backupsConfig(read: ConfigReader): { readonly backups: BackupsConfig | undefined } {
+export function backupsConfig(read: ConfigReader): {
+  /** Undefined unless a bucket or a folder is set. */
+  readonly backups: BackupsConfig | undefined
+  /** Also on a machine without a store, whose `status` says whether changes are late. */
+  readonly backupChangesMs: number
+} {
   const { store } = storeConfig(read)
   const intervalMs = Math.round(read.fraction('BACKUP_INTERVAL_MINUTES', 60, [0.1, 1_440]) * 60_000)
   const changesMs = read.integer('BACKUP_CHANGES_SECONDS', 10, [2, 3_600]) * 1_000
@@ -46,7 +50,8 @@ export function backupsConfig(read: ConfigReader): { readonly backups: BackupsCo
       'nothing, because the engine postgres uses the backups of PostgreSQL',
     )
   }
-  return { backups: store && key && { store, key, intervalMs, changesMs, keepDays } }
+  const backups = store && key && { store, key, intervalMs, changesMs, keepDays }
+  return { backups, backupChangesMs: changesMs }
 }
 
 /** Where the backups are. A restore needs no more than this, and the operator's key file. */

@@ -13,6 +13,7 @@ import { blockNotes, haltedGroups, haltNote } from './halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from './lost-majority.ts'
 import { describePasses } from './passes.ts'
 import type { ProcessStatus } from './status.ts'
+import { describeAtRisk } from './unsaved.ts'
 import { warningsIn } from './warnings.ts'
 
 type Row = ProcessStatus & { readonly state: string; readonly details: string }
@@ -50,6 +51,9 @@ export function formatStatus(processes: readonly ProcessStatus[], width = Infini
     ...new Set(processes.flatMap(describeComparison)),
     ...describePasses(processes),
     ...new Set(processes.flatMap(describeWaiting)),
+    ...new Set(
+      processes.flatMap(({ atRisk }) => (atRisk ? `backups: ${describeAtRisk(atRisk)}` : [])),
+    ),
     ...groupsWithoutMajority(processes).map(tooFewMembers),
     ...haltedGroups(processes).map(haltNote),
     ...blockNotes(processes),

@@ -20,6 +20,7 @@ import {
 import { type Probe, probe } from '../processes/readiness.ts'
 import { isPaused, runningParts, runningProcesses } from '../processes/running.ts'
 import { readGroup, type ReplicaRole } from './group-status.ts'
+import type { AtRisk } from './unsaved.ts'
 import { lastFatalError } from '../processes/last-error.ts'
 
 export type Warning = {
@@ -63,6 +64,8 @@ export type ProcessStatus = {
   }
   /** The variables that it does not have as `.env` says. Only if it runs on this machine. */
   readonly staleSettings?: readonly string[]
+  /** Of customers replicas, and the same for all. withWarnings() adds it. */
+  readonly atRisk?: AtRisk
   /** Those that concern it. withWarnings() adds them. */
   readonly warnings?: readonly Warning[]
 }

@@ -5,10 +5,14 @@
 import { groupBy } from '../../../common/group-by.ts'
 import { parseHostPort } from '../../../common/host-port.ts'
 import type { CertificateExpiry } from '../../../platform/observability/certificates.ts'
-import { backupAgeMs, type DiskStatus } from '../../../replication/replica/watch/details.ts'
+import {
+  type BackupStatus,
+  backupAgeMs,
+  type DiskStatus,
+} from '../../../replication/replica/watch/details.ts'
 import { reserveBytes } from '../../../replication/transfer/export-files.ts'
 import { type BackupsState, overdueAfterMs, readBackupsState } from './backups-state.ts'
-import { type Cluster, isOnNetwork } from '../cluster.ts'
+import { type Cluster, isOnNetwork, isOnOneMachine } from '../cluster.ts'
 import { formatAge, formatDuration, formatSize } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import { describeStale, type VariablesByProcess } from '../settings/stale.ts'
@@ -16,6 +20,7 @@ import { damageWarnings } from './damage.ts'
 import { dateWarnings } from './dates.ts'
 import { bucketWarnings } from './pictures.ts'
 import type { ProcessStatus, Warning } from './status.ts'
+import { atRiskIn, triesAgain, unsavedWarnings } from './unsaved.ts'
 
 /** With the processes that it is about. */
 type Found = Warning & { readonly about: readonly ProcessStatus[] }
@@ -26,6 +31,8 @@ type Situation = {
   readonly nowMs: number
   /** Only if this machine takes backups by itself. */
   readonly backups?: BackupsState | undefined
+  /** BACKUP_CHANGES_SECONDS. Undefined: no machine has a store. */
+  readonly changesMs?: number | undefined
 }
 
 const hourMs = 3_600_000
@@ -50,7 +57,11 @@ export function situationOf({ config }: Pick<Cluster, 'config'>): Situation {
   const isPublic = isOnNetwork({ config }) || config.siteUrls.buyer.length > 0
   const isDemo = !isPublic && config.paymentProvider === 'mock'
   const isClosed = config.paymentProvider === 'none'
-  return { isDemo, isClosed, nowMs: Date.now(), backups: readBackupsState(config.dataDir) }
+  const backups = readBackupsState(config.dataDir)
+  // The replicas go on counting when the operator has taken the store out of the settings.
+  const mayHaveStore = (backups ?? config.backups) !== undefined || !isOnOneMachine({ config })
+  const changesMs = mayHaveStore ? config.backupChangesMs : undefined
+  return { isDemo, isClosed, nowMs: Date.now(), backups, changesMs }
 }
 
 /** A warning about several processes is the same for each of them. */
@@ -59,9 +70,12 @@ export function withWarnings(
   situation: Situation,
 ): ProcessStatus[] {
   const members = processes.filter(({ role }) => role !== 'removed')
+  const customers = members.filter(({ group }) => group === 'customers')
+  const { atRisk, warnings: ofChanges = [] } = ofUnsaved(members, situation)
   const all = [
     ...damageWarnings(members),
     ...dateWarnings(members),
+    ...ofChanges.map((warning) => ({ ...warning, about: customers })),
     ...ofAutomaticBackups(members, situation),
     ...ofBackup(members, situation),
     ...ofCertificates(members, situation),
@@ -71,6 +85,7 @@ export function withWarnings(
   ]
   return processes.map((process) => ({
     ...process,
+    ...(atRisk && customers.includes(process) && { atRisk }),
     warnings: all
       .filter(({ about }) => about.includes(process))
       .map(({ kind, found, advice }) => ({ kind, found, advice })),
@@ -102,14 +117,29 @@ export function warningsIn(processes: readonly ProcessStatus[]): Warning[] {
   return [...new Map(all.map((warning) => [warning.found, warning])).values()]
 }
 
+function ofUnsaved(members: readonly ProcessStatus[], { backups, changesMs, nowMs }: Situation) {
+  if (changesMs === undefined) return {}
+  const sending = { changesMs, state: backups }
+  const backup = lastBackupIn(members)
+  const atRisk = atRiskIn(members, sending, backup && backupAgeMs(backup, nowMs))
+  return { atRisk, warnings: unsavedWarnings(atRisk, sending) }
+}
+
+/** As the replica knows it that has applied most. The others may not have applied the last one. */
+function lastBackupIn(processes: readonly ProcessStatus[]): BackupStatus | undefined {
+  const [newest] = processes
+    .flatMap(({ replication }) => (replication?.backup ? [replication] : []))
+    .sort((a, b) => b.appliedIndex - a.appliedIndex)
+  return newest?.backup
+}
+
 function ofAutomaticBackups(processes: readonly ProcessStatus[], { backups }: Situation): Found[] {
   if (backups === undefined) return []
   const { configuredMs, intervalMs, tookMs, isOnDataDisk, problem } = backups
   const about = processes.filter(({ group }) => group === 'customers')
   const all: Found[] = []
   const add = (found: string, advice: string) => all.push({ kind: 'backup', found, advice, about })
-  if (problem !== undefined)
-    add(problem, 'Agora tries again by itself. After a change of .env: ./agora restart --rolling')
+  if (problem !== undefined) add(problem, triesAgain)
   if (isOnDataDisk) {
     add('BACKUP_DIR is on the same disk as the data', 'use another disk, a share, or a bucket')
   }
@@ -126,11 +156,7 @@ function ofAutomaticBackups(processes: readonly ProcessStatus[], { backups }: Si
 function ofBackup(processes: readonly ProcessStatus[], situation: Situation): Found[] {
   const { isDemo, nowMs, backups } = situation
   const about = processes.filter(({ replication }) => replication?.backup)
-  // The others may not have applied the last backup yet.
-  const [newest] = about
-    .flatMap(({ replication }) => replication ?? [])
-    .sort((a, b) => b.appliedIndex - a.appliedIndex)
-  const backup = newest?.backup
+  const backup = lastBackupIn(processes)
   if (backup === undefined || (isDemo && backup.lastAtMs === null)) return []
   const ageMs = backupAgeMs(backup, nowMs)
   if (ageMs <= (backups ? overdueAfterMs(backups.intervalMs) : backupAgeMaxMs)) return []

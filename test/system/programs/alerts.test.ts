@@ -56,6 +56,10 @@ function disk(process: string, machine: string, ...[free, exported, transfer]: n
 const backupAge = (process: string, hours: number): Metrics => ({
   [`agora_replica_backup_age_seconds{${of(process, 'customers')}}`]: constant(hours * 3_600),
 })
+const unsaved = (values: string, ...names: string[]): Metrics =>
+  Object.fromEntries(
+    names.map((name) => [`agora_backup_unsaved_seconds{${of(name, name.slice(0, -2))}}`, values]),
+  )
 const bucketFailing = `agora_replica_bucket_failing{${of('products-0', 'products')}}`
 const expiry = 'agora_certificate_expiry_timestamp_seconds{setting="TLS_CA"}'
 
@@ -158,6 +162,30 @@ const situations: [name: string, metrics: Metrics, firing: string[], isSlow?: tr
       ...backupAge('customers-4', 0),
     },
     ['warning AgoraBackupOld'],
+  ],
+  [
+    'the changes of one group do not reach the store',
+    {
+      ...processes('products', 'u', 1),
+      ...unsaved('0+15x40', 'products-0'),
+      ...unsaved(constant(0), 'customers-0'),
+    },
+    ['warning AgoraChangesNotSaved'],
+  ],
+  ['the store was away for two minutes', unsaved('0+0x29 0+15x8 0+0x1', 'customers-0'), []],
+  [
+    'a new member cannot tell what the store lacks',
+    { ...unsaved(constant(900), 'customers-0'), ...unsaved(constant(4), 'customers-1') },
+    [],
+  ],
+  [
+    'changes do not reach the store, and a member that is cut off has seen none',
+    {
+      ...processes('customers', 'uuuur', 3),
+      ...unsaved('0+15x40', 'customers-0'),
+      ...unsaved(constant(0), 'customers-4'),
+    },
+    ['warning AgoraChangesNotSaved'],
   ],
   ['a certificate has 31 days left', { [expiry]: constant(31 * 86_400) }, []],
   [
