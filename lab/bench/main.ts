@@ -17,6 +17,7 @@ import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { measureTogether } from './marketplace/together.ts'
 import { type MarketplaceFlags, measureInTurns } from './marketplace/turns.ts'
+import { changesBench } from './changes/command.ts'
 import { consortiumBench } from './consortium/command.ts'
 import { backupBench } from './history/backup.ts'
 import { historyBench } from './history/command.ts'
@@ -83,6 +84,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(overloadBench())
     .addCommand(historyBench())
     .addCommand(backupBench())
+    .addCommand(changesBench())
     .addCommand(spaceBench())
     .addCommand(ordersBench())
     .addCommand(ledgerBench())

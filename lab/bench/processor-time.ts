@@ -34,6 +34,11 @@ export function childrenOf(pid: number, all = readAll()): number[] {
   return [...all].filter(([, { parent }]) => parent === pid).map(([child]) => child)
 }
 
+/** The process and all its descendants, parents first. */
+export function familyOf(pid: number, all = readAll()): number[] {
+  return [pid, ...childrenOf(pid, all).flatMap((child) => familyOf(child, all))]
+}
+
 /** Of the process, its children, and those of its children that have ended. */
 function familyProcessorMs(pid: number, all = readAll()): number {
   return [pid, ...childrenOf(pid, all)].reduce(

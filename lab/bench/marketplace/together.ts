@@ -33,14 +33,22 @@ export async function measureTogether(flags: MarketplaceFlags, scope: Scope): Pr
   if (flags.beside === undefined) {
     throw new Error('--together needs --beside. "--beside ." compares this build with itself.')
   }
-  const sides = await openSides(flags, scope)
+  const report = await compareTogether(await openSides(flags, scope), flags, scope.signal)
+  return { ...report, paragraphs: [machineLine(), ...report.paragraphs] }
+}
+
+export async function compareTogether(
+  sides: readonly Side[],
+  flags: MarketplaceFlags,
+  signal: AbortSignal,
+): Promise<Report> {
   say('Leaving them alone for a moment ...')
-  await sleep(flags.warmUp * 1_000 * restShare, undefined, { signal: scope.signal })
-  const paragraphs = [machineLine()]
+  await sleep(flags.warmUp * 1_000 * restShare, undefined, { signal })
+  const paragraphs: string[] = []
   let isFailed = false
   for (const mix of flags.mix) {
     for (const clients of flags.clients) {
-      const series = await measureLoad(sides, { ...flags, mix, clients }, scope.signal)
+      const series = await measureLoad(sides, { ...flags, mix, clients }, signal)
       const problems = series.flatMap(problemsOf)
       isFailed ||= problems.length > 0
       const { counted = 'call' }: Mix = mixes[mix]

@@ -52,7 +52,11 @@ export async function measureInTurns(flags: MarketplaceFlags, scope: Scope): Pro
 }
 
 /** Those that take turns are paused. */
-export async function openSides(flags: MarketplaceFlags, scope: Scope): Promise<Side[]> {
+export async function openSides(
+  flags: MarketplaceFlags,
+  scope: Scope,
+  setups = setupsOf(flags),
+): Promise<Side[]> {
   const { signal } = scope
   if (flags.dataDir !== undefined) {
     const target = runningTarget(flags.dataDir)
@@ -60,7 +64,6 @@ export async function openSides(flags: MarketplaceFlags, scope: Scope): Promise<
       await seedGenerated({ ...target, servers: target.sellers }, flags.items, signal)
     return [{ name: 'this', target }]
   }
-  const setups = setupsOf(flags)
   if (setups.length > sidesMax) throw new Error(`--beside takes at most ${sidesMax - 1} others.`)
   const sides: Side[] = []
   for (const setup of setups) {

@@ -5,9 +5,11 @@ import { say } from '../command-line.ts'
 import { formatRatios, median } from '../report.ts'
 import { NewCluster } from './cluster.ts'
 
+export const smallestFlags = '--customers 1 --products 1 --sellers 1 --buyers 1'.split(' ')
+
 export function newSmallestCluster(scope: Scope, settings: Environment = {}): NewCluster {
   return new NewCluster(scope, {
-    flags: ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1'],
+    flags: smallestFlags,
     // A comparison of all rows would slow down some runs of the large marketplace.
     settings: { GROUP_CHECK_INTERVAL_MS: '0', ...settings },
   })

@@ -1,7 +1,7 @@
 /** `./agora bench` of a marketplace, of search and of datagrams: it reports, and leaves nothing. */
 import { describe, expect, it } from 'vitest'
 import { packageRoot } from '../../../platform/assets.ts'
-import { linux, needs } from '../../../platform/testing/needs.ts'
+import { linux, needs, program } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { nodeOptionsWith } from '../../../lab/torture/cluster/settings.ts'
 import { bench } from './command.ts'
@@ -32,6 +32,18 @@ describe('./agora bench', needs(linux), () => {
     )
     expect(await ended, said.err).toBe(0)
     expect(said.out).toMatch(/processor ms\*\* \| [\d.]+ \| [\d.]+ \| [\d.]+ \(/)
+    expect(processes()).toEqual([])
+  })
+
+  it('measures sending changes and rolling forward', needs(program('weed')), async () => {
+    const sizes =
+      '--smallest --clients 2 --warm-up 1 --seconds 2 --repeat 1 --interval 10 --load 20'
+    const { said, ended, processes } = bench(['changes', ...sizes.split(' ')])
+    expect(await ended, said.err).toBe(0)
+    expect(said.out).toMatch(/this : without a store[^#]*processor ms\*\* \| [\d.]+ \| [\d.]+ \|/)
+    expect(said.out).toMatch(/\*\*requests\*\* \| [1-9]/)
+    expect(said.out).not.toContain('PUT of changes')
+    expect(said.out).toMatch(/Rolling forward takes [\d.]+ of the time/)
     expect(processes()).toEqual([])
   })
 
