@@ -10,6 +10,7 @@ import { pick } from '../../../common/random.ts'
 import { connectToProductGroups } from '../../../db-products/api.ts'
 import { password } from '../../../operations/demo/people.ts'
 import { withDeadline } from '../../../operations/cluster/office/calls.ts'
+import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import type { Products } from '../../../roles/server/groups.ts'
 import type { SellerClient } from '../../../seller/api.ts'
@@ -46,9 +47,8 @@ const fates: readonly Transfer['marks'][] = [
   ['paid', 'bounced'],
 ]
 
-export function openPayouts(sellers: readonly SellerClient[], stage: Stage): Payouts {
-  const { report } = stage
-  const groups = connectToProductGroups({
+export function connectAsOperator(report: ReadyReport): ReturnType<typeof connectToProductGroups> {
+  return connectToProductGroups({
     groups: report.productGroups.map((addresses) =>
       addresses.flatMap((address, id) => {
         const place = parseHostPort(address)
@@ -59,6 +59,10 @@ export function openPayouts(sellers: readonly SellerClient[], stage: Stage): Pay
     dataDir: report.dataDir,
     logger: createLogger({ name: 'operator', level: 'silent' }),
   })
+}
+
+export function openPayouts(sellers: readonly SellerClient[], stage: Stage): Payouts {
+  const groups = connectAsOperator(stage.report)
   const records = { transfers: new Map<string, Transfer>(), adjusted: new Map<number, number>() }
   const shared = { groups, ...records, runIds: [] }
   const operators = [1, 2].map((): Desk => ({ ...withOwnRandom(stage), ...shared }))

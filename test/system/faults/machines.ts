@@ -11,7 +11,6 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, join } from 'node:path'
-import { expect } from 'vitest'
 import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import { parseSettings, valuesOf } from '../../../platform/settings/assignments.ts'
@@ -87,7 +86,8 @@ export class Machine {
 
   async succeed(words: readonly string[], shell?: Settings): Promise<Run> {
     const run = await this.run(words, shell)
-    expect(run.code, run.said).toBe(0)
+    if (run.code !== 0)
+      throw new Error(`${words.join(' ')} has ended with ${run.code}:\n${run.said}`)
     return run
   }
 
@@ -96,7 +96,7 @@ export class Machine {
     const { child, out, said } = this.start(['up', '--json', ...flags], shell)
     this.upSaid = said
     await until(() => out().endsWith('\n') || child.exitCode !== null, 'the marketplace is up')
-    expect(child.exitCode, said()).toBeNull()
+    if (child.exitCode !== null) throw new Error(`The marketplace did not start:\n${said()}`)
     return JSON.parse(out())
   }
 }

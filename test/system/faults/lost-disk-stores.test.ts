@@ -1,0 +1,22 @@
+/** A short `npm run drill:disk` with each real store, with Stripe, and one that must fail. */
+import { describe, expect, it } from 'vitest'
+import { localStores } from '../../../platform/object-store/local-stores.ts'
+import { linux, needs, program } from '../../../platform/testing/needs.ts'
+import { expectDrillToPass, runDrill } from './lost-disk.ts'
+
+describe('the drill of the lost disk', needs(linux), () => {
+  for (const [store, { programs }] of Object.entries(localStores)) {
+    it(`passes with ${store}`, needs(...programs.map(program)), async () => {
+      await expectDrillToPass(`--rounds 2 --store ${store}`)
+    })
+  }
+
+  it('finds each lost payment at Stripe listed, and the audit clean once they are decided', async () => {
+    expect((await expectDrillToPass('--rounds 3 --stripe')).lostPayments).toBeGreaterThan(0)
+  })
+
+  it('fails if the changes are not sent', async () => {
+    const { code, said } = await runDrill('--rounds 1 --changes-seconds 300')
+    expect([code, said]).toEqual([1, expect.stringMatching(/^Lost: purchase /m)])
+  })
+})
