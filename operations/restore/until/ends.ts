@@ -63,14 +63,16 @@ async function readEnd(
   given: Given,
   onDamage: (damage: DamagedBackup) => void,
 ): Promise<Facts> {
+  const { key, store, path, signal, moment } = given
+  const unpackUntil = (untilMs?: number) => unpack(found, { key, store, path, signal, untilMs })
   try {
-    await unpack(found, given).catch((error: unknown) => {
+    await unpackUntil().catch((error: unknown) => {
       if (!(error instanceof DamagedChanges)) throw error
       onDamage(error)
-      return unpack(found, { ...given, untilMs: error.soundUntilMs })
+      return unpackUntil(error.soundUntilMs)
     })
-    return await readFacts(given.path, given.moment)
+    return await readFacts(path, moment)
   } finally {
-    rmSync(given.path, { force: true })
+    rmSync(path, { force: true })
   }
 }
