@@ -22,7 +22,7 @@ import {
   useObject,
 } from './generations.ts'
 import { noteMove } from './history.ts'
-import { pruneSome } from './prune.ts'
+import { announceRestore, pruneSome } from './prune.ts'
 import { newOwner, sha256, type WithPictures } from './store.ts'
 import { pictureObjects, pictures, pictureUses, releasedObjects } from './tables.ts'
 
@@ -175,5 +175,8 @@ async function checkPictures(
     const found = request.isQuick ? await store.bucket.read(key, 1) : await store.read(name)
     return Buffer.isBuffer(found) ? [] : [{ hash: name.hash, key, problem: found ?? 'missing' }]
   })
-  return { pictures: rows.length, lost: (await Promise.all(checks)).flat(), nextCursor }
+  // Each restore ends with this check.
+  const announcing = request.cursor === '' && rows.length > 0 && announceRestore(store, source)
+  const [lost] = await Promise.all([Promise.all(checks), announcing])
+  return { pictures: rows.length, lost: lost.flat(), nextCursor }
 }

@@ -2,7 +2,7 @@
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { Context } from '../declare.ts'
 import { opened, standingOf, theOne } from './generations.ts'
-import type { WithPictures } from './store.ts'
+import type { PictureStore, WithPictures } from './store.ts'
 import { pictureGeneration, pictureObjects, releasedObjects } from './tables.ts'
 
 type Pruning = {
@@ -28,7 +28,10 @@ export async function pruneSome(
   // first table to the second.
   const [stored] = await findRows(source, pictureGeneration, [theOne])
   const row = isDryRun ? opened(stored, { owner: '', raises: true, takesOver }) : stored
-  const listed = await store.bucket.list(store.prefix, cursor, LISTED_AT_ONCE)
+  const [listed, isShared] = await Promise.all([
+    store.bucket.list(store.prefix, cursor, LISTED_AT_ONCE),
+    isSharedWithRestored(store, stored?.owner, { isDryRun, takesOver }),
+  ])
   const names = listed.flatMap(({ key }) => store.nameIn(key) ?? [])
   const used = await findRows(source, pictureObjects, names)
   const released = await findRows(source, releasedObjects, names)
@@ -39,8 +42,10 @@ export async function pruneSome(
   const doomed: string[] = []
   let nextCursor = listed[LISTED_AT_ONCE - 1]?.key ?? ''
   for (const { key, sizeBytes, writtenAtMs } of listed) {
+    if (key.startsWith(noticeKey(store, ''))) continue
     const name = store.nameIn(key)
-    const standing = name ? standingOf(name.generation, row) : 'foreign'
+    const found = name ? standingOf(name.generation, row) : 'foreign'
+    const standing = found === 'ended' && isShared ? 'inherited' : found
     const isLongUnused = !needed.has(key) && writtenAtMs <= unusedSinceMs
     if (standing === 'foreign') counts.foreign += 1
     if (standing === 'inherited' && isLongUnused) counts.inherited += 1
@@ -52,4 +57,28 @@ export async function pruneSome(
   }
   if (!isDryRun) await Promise.all(doomed.map((key) => store.bucket.remove(key)))
   return { ...counts, deleted: doomed.length, unusedSinceMs, nextCursor }
+}
+
+/** This object says that a restored marketplace may use the objects of that owner. */
+const noticeKey = ({ prefix }: PictureStore, owner: string): string => `${prefix}shared-${owner}`
+
+const noticeText = Buffer.from('A marketplace that was restored uses the pictures of this owner.\n')
+
+/** After a restore: keeps the original, should it run again, from pruning what it no longer uses. */
+export async function announceRestore(store: PictureStore, source: ReadSource): Promise<void> {
+  const [row] = await findRows(source, pictureGeneration, [theOne])
+  const put = (owner: string) => store.bucket.put(noticeKey(store, owner), noticeText, 'text/plain')
+  await Promise.all(row?.inherited.map(put) ?? [])
+}
+
+async function isSharedWithRestored(
+  store: PictureStore,
+  owner: string | null | undefined,
+  { isDryRun, takesOver }: Pick<Pruning, 'isDryRun' | 'takesOver'>,
+): Promise<boolean> {
+  if (!owner) return false
+  const key = noticeKey(store, owner)
+  if ((await store.bucket.read(key, 1)) === undefined) return false
+  if (takesOver && !isDryRun) await store.bucket.remove(key)
+  return !takesOver
 }

@@ -20,7 +20,7 @@ import { bucketCalls } from './bucket-calls.ts'
 import { pictureCalls } from './calls.ts'
 import { restoreGeneration } from './generations.ts'
 import { PictureStore, sha256, type WithPictures } from './store.ts'
-import { pictures } from './tables.ts'
+import { pictureObjects, pictures } from './tables.ts'
 
 const DAY_MS = 86_400_000
 const deadline = { atUnixMs: Number.POSITIVE_INFINITY }
@@ -374,5 +374,24 @@ describe('pruning', () => {
     expect(await prune()).toMatchObject({ deleted: 1, inherited: 1 })
     expect(stored()).toEqual(['theirs'])
     expect(await prune({ takesOver: true })).toMatchObject({ deleted: 1, inherited: 0 })
+  })
+
+  it('by an original that returns leaves what the restored marketplace may use', async () => {
+    const item = await offer('lamp')
+    const original = new MemoryTables()
+    original.copyFrom(tables)
+    await restoreGeneration(tables)
+    const objectsInUse = { query: async () => ({ rows: tables.all(pictureObjects) }) }
+    const checking = { cursor: '', limit: 16, isQuick: true }
+    const restored = { ...source, pool: objectsInUse } as unknown as ReadSource
+    await bucketCalls.checkPictures.answer(checking, restored, context())
+
+    tables.copyFrom(original)
+    await remove(item)
+    pass(31)
+    expect(await prune()).toMatchObject({ deleted: 0, inherited: 1, foreign: 0 })
+    expect(stored()).toContain('lamp')
+    expect(await prune({ takesOver: true })).toMatchObject({ deleted: 1, inherited: 0 })
+    expect(stored()).toEqual([])
   })
 })
