@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { AppError } from '../../common/errors.ts'
 import { picturePath } from '../../common/pictures.ts'
+import { counted } from '../../common/plural.ts'
 import type { LostPicture__Output } from '../../db-products/api.ts'
 import { type BucketStatus, untilChecked } from '../../platform/object-store/check.ts'
 import type { ProductGroup } from '../../roles/server/groups.ts'
@@ -55,29 +56,58 @@ async function moveSome(call: OfficeCall, group: ProductGroup, step: Step) {
 type Lost = Omit<LostPicture__Output, 'hash'> & {
   readonly path: string
   readonly itemIds: string[]
+  /** Why its copy in the store of backups is of no use, if that was looked for. */
+  readonly copyProblem?: string
 }
 
-export type Checked = { readonly pictures: number; readonly lost: readonly Lost[] }
+/** `lost` lacks those that were put back. `putBack` is there if copies were looked for. */
+export type Checked = {
+  readonly pictures: number
+  readonly lost: readonly Lost[]
+  readonly putBack?: number
+}
 
-/** Finds the pictures that the bucket has lost. `isQuick`: only the missing ones. */
+/** A picture's copy in the store of backups. `problem` is a sentence that names the file. */
+export type PictureCopy =
+  | { readonly bytes: Buffer; readonly problem?: undefined }
+  | { readonly bytes?: undefined; readonly problem: string }
+
+type Checking = {
+  /** Only look for the missing ones. */
+  readonly isQuick: boolean
+  /** With this, the lost ones are put back. */
+  readonly findCopy?: ((hash: string) => Promise<PictureCopy>) | undefined
+  readonly onProgress?: (pictures: number) => void
+}
+
+/** Finds the pictures that the bucket has lost. */
 export async function checkPictures(
   call: OfficeCall,
-  { isQuick }: { readonly isQuick: boolean },
+  { isQuick, findCopy, onProgress }: Checking,
 ): Promise<Checked> {
   let pictures = 0
+  let putBack = 0
   const lost: Lost[] = []
+  async function stillLost(group: ProductGroup, { hash, ...about }: LostPicture__Output) {
+    const picture: Lost = { path: picturePath(hash), ...about, itemIds: [] }
+    if (findCopy === undefined) return [picture]
+    const { bytes, problem } = await findCopy(hash)
+    if (bytes === undefined) return [{ ...picture, copyProblem: problem }]
+    await group.putPictureBack({ context: {}, bytes }, call.withDeadline())
+    putBack += 1
+    return []
+  }
   for (const group of call.office.productGroups) {
     await inSteps(async (step) => {
       const found = await group.checkPictures({ ...step, isQuick }, call.withDeadline())
+      lost.push(...(await Promise.all(found.lost.map((one) => stillLost(group, one)))).flat())
       pictures += found.pictures
-      for (const { hash, key, problem } of found.lost) {
-        lost.push({ path: picturePath(hash), key, problem, itemIds: [] })
-      }
+      onProgress?.(pictures)
       return found.nextCursor
     })
   }
   if (lost.length > 0) await addItems(call, lost)
-  return { pictures, lost }
+  return { pictures, lost, ...(findCopy && { putBack }) }
 }
 
 async function addItems(call: OfficeCall, lost: readonly Lost[]): Promise<void> {
@@ -151,11 +181,18 @@ export async function bucketKeepsOldVersions(call: OfficeCall): Promise<boolean 
   return answers.includes(undefined) ? null : false
 }
 
-/** A line for each lost picture, and what to do. */
-export function describeLost({ pictures, lost }: Checked): string {
-  const lines = lost.map(({ key, problem, itemIds }) => `${problem}  ${key}  ${itemIds.join(', ')}`)
+/** What was put back, a line for each picture that is still lost, and what to do. */
+export function describeLosses({ pictures, lost, putBack }: Checked): string[] {
+  const lines = lost.flatMap(({ key, problem, itemIds, copyProblem }) => [
+    `${problem}  ${key}  ${itemIds.join(', ')}`,
+    ...(copyProblem === undefined ? [] : [`  Its copy ${copyProblem}`]),
+  ])
+  if (putBack) lines.push(`Put ${counted(putBack, 'picture')} back into the bucket.`)
+  if (lost.length === 0) return lines
+  const upload = 'the sellers of these items upload them again.'
   const advice =
-    `The bucket has lost ${lost.length} of ${pictures} pictures. Copy these keys from its ` +
-    'backup, or let the sellers of these items upload them again.'
-  return [...lines, advice].join('\n')
+    putBack === undefined
+      ? `Put them back from the store of backups with ./agora items check-pictures --key KEYFILE, or let ${upload}`
+      : `Let ${upload}`
+  return [...lines, `The bucket has lost ${lost.length} of ${pictures} pictures. ${advice}`]
 }

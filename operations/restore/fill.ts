@@ -1,7 +1,6 @@
 /** Fills the running replicas, settles what must be settled, and audits the result. */
 import type { Cluster } from '../cluster/cluster.ts'
 import { withHome } from '../cluster/consortium/home.ts'
-import { isRehearsal } from '../cluster/directory/rehearsal.ts'
 import { withOffice } from '../cluster/office/calls.ts'
 import { AppError } from '../../common/errors.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
@@ -9,7 +8,7 @@ import { progress } from '../../platform/terminal/progress.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type AuditReport, audit } from '../audit/audit.ts'
-import { nameMissingPictures } from './pictures.ts'
+import { type PictureSource, restorePictures } from './pictures.ts'
 import { endRestore, fillAll, needsSettling, type RestoreOptions } from './restore.ts'
 import { disputedIn } from '../settle/disputes.ts'
 import { settle } from '../settle/settle.ts'
@@ -25,7 +24,7 @@ export type Outcome = {
 export async function fillAndAudit(
   cluster: Cluster,
   path: string,
-  options: RestoreOptions & { readonly erasures?: Erasures | undefined },
+  options: RestoreOptions & PictureSource & { readonly erasures?: Erasures | undefined },
 ): Promise<Outcome> {
   const { contents, wasInterrupted } = await fillAll(cluster, path, options)
   if (wasInterrupted || needsSettling(cluster, contents, options)) {
@@ -39,7 +38,7 @@ export async function fillAndAudit(
     const erased = progress.begin(() => 'Repeating the later erasures')
     await withOffice(cluster, (office) => repeatErasures(office, erasures)).finally(erased)
   }
-  if (!isRehearsal(cluster.directory)) await nameMissingPictures(cluster, contents.totals)
+  await restorePictures(cluster, contents.totals, options)
   const { paused = [] } = await withHome(cluster, async (home) => home)
   const done = progress.begin(() => 'Auditing the marketplace')
   // No server runs that could finish a purchase, so waiting would be in vain.

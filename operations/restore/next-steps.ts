@@ -130,9 +130,7 @@ export function afterRehearsal(
   undonePath?: string,
 ): string {
   const flag = `--data-dir ${typed(directory.path)}`
-  const pictures = settings.PICTURES_S3_URL
-    ? '\nIt lacks the pictures in the bucket. To check those: ./agora items check-pictures'
-    : ''
+  const pictures = settings.PICTURES_S3_URL ? '\nIt does not show the pictures of the bucket.' : ''
   const undone = undonePath
     ? `\n${typed(undonePath)} lists the payouts and actions that are undone.`
     : ''

@@ -33,7 +33,7 @@ import {
   momentOf,
 } from '../backup/lost-time.ts'
 import { inBatches, PaymentLedger } from '../backup/payments.ts'
-import { nameMissingPictures } from './pictures.ts'
+import { restorePictures } from './pictures.ts'
 import { readBackup } from '../backup/read.ts'
 
 export type Contents = {
@@ -96,7 +96,7 @@ export async function restore(
   if (wasRestored) say('This backup was restored here already. Only the purchases are settled.')
   if (mustSettle) await settle(cluster, options)
   else await endRestore(cluster, options)
-  await nameMissingPictures(cluster, contents.totals)
+  await restorePictures(cluster, contents.totals)
 }
 
 /** For parts that are all of one moment, and so need no settling. */

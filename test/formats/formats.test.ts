@@ -27,6 +27,7 @@ const shapes: Readonly<Record<string, string>> = {
   'sealed 1': '816971cb78720277',
   'sealed 2': 'bb5c989b22f39f80',
   'changes 1': 'c58c73f9a53389e0',
+  'picture 1': '0468607ddfa74aa9',
   'ledger 2': '8e60ef44b5929f75',
   'ledger 3': '10ce477c24bbef50',
   'till 2': '71471b1d74ff5c6f',

@@ -6,6 +6,7 @@ import { detailNames } from '../../common/item-details.ts'
 import { memberId } from '../../common/member.ts'
 import { pieceSchema, pieceVersion } from '../../operations/backup/changes/piece.ts'
 import { formatVersion as backupVersion } from '../../operations/backup/file.ts'
+import { pictureSchema, pictureVersion } from '../../operations/backup/pictures/sealed.ts'
 import { manifestSchema, sealedVersion } from '../../operations/backup/sealed/archive.ts'
 import { directoryVersion } from '../../operations/cluster/directory.ts'
 import { customersCalls } from '../../db-customers/calls.ts'
@@ -92,6 +93,7 @@ export const formats: Readonly<Record<string, Format>> = {
       ...typesIn('operations/backup/changes/piece.ts', /Line$/),
     ],
   },
+  picture: { version: pictureVersion, shape: [JSON.stringify(z.toJSONSchema(pictureSchema))] },
   ledger: { version: ledgerVersion, shape: typesIn('payment-soap/records.ts', /^Line|Record$/) },
   till: {
     version: journalVersion,

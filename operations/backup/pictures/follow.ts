@@ -5,6 +5,7 @@ import { AppError, messageOf } from '../../../common/errors.ts'
 import { connectToProductGroups } from '../../../db-products/api.ts'
 import { pause, unlessAborted } from '../../../platform/abort.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
+import { latestCut } from '../../../platform/rpc/cut-number.ts'
 import { hideSecrets } from '../../../platform/secrets/hide.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
@@ -43,7 +44,7 @@ export async function followPictures(following: Following): Promise<void> {
       config,
       marketplace,
       listBackups: () => listUnlessMissing({ cluster: cluster(), config, store }),
-      latestSerial: () => 0,
+      latestSerial: latestCut,
       nowMs: () => performance.now(),
     })
     return { settings, follower, close }

@@ -2,11 +2,15 @@
 import { buffer } from 'node:stream/consumers'
 import { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
+import { NewerData } from '../../../common/newer-data.ts'
+import type { PictureCopy } from '../../../office/work/bucket.ts'
 import type { MachineKey } from '../../cluster/config/backup-key.ts'
 import { DamagedBackup, WrongKey } from '../sealed/encrypted-tar.ts'
 import { contentFields, openSealed, sealAs } from '../sealed/envelope.ts'
 import type { OperatorKey } from '../sealed/keys.ts'
 import type { BackupStore } from '../store/store.ts'
+import { lineageOf, type PictureGroup } from './groups.ts'
+import { PictureNames } from './names.ts'
 
 export const pictureVersion = 1
 
@@ -24,20 +28,15 @@ export function sealPicture(bytes: Uint8Array, key: MachineKey): AsyncGenerator<
   return sealAs(sealedPicture, bytes, {}, key)
 }
 
-/** `problem` is a sentence that names the file. */
-export type Copy =
-  | { readonly bytes: Buffer; readonly problem?: undefined }
-  | { readonly bytes?: undefined; readonly problem: string }
-
 /** Verifies that it is the picture with this hash. Rejects if the store itself fails. */
-export async function readCopy(
+async function readCopy(
   store: BackupStore,
   { name, hash }: { readonly name: string; readonly hash: string },
   key: OperatorKey,
-): Promise<Copy> {
+): Promise<PictureCopy> {
   try {
     const source = { name, chunks: store.read(name) }
-    return await openSealed<z.infer<typeof pictureSchema>, Copy>(
+    return await openSealed<z.infer<typeof pictureSchema>, PictureCopy>(
       sealedPicture,
       source,
       key,
@@ -50,8 +49,20 @@ export async function readCopy(
     if (error instanceof DamagedBackup || error instanceof WrongKey) {
       return { problem: `${name} is damaged or forged.` }
     }
+    if (error instanceof NewerData) return { problem: error.message }
     if (!(error instanceof AppError)) throw error
     if ((await store.list(name)).some((file) => file.name === name)) throw error
     return { problem: `${name} is missing.` }
   }
+}
+
+export type Copies = { readonly store: BackupStore; readonly key: OperatorKey }
+
+/** Finds the copies of the marketplace that these groups are of, by their pictures' hashes. */
+export async function copiesIn(
+  { store, key }: Copies,
+  groups: readonly PictureGroup[],
+): Promise<(hash: string) => Promise<PictureCopy>> {
+  const names = new PictureNames(key.machineKey, await lineageOf(groups))
+  return (hash) => readCopy(store, { name: names.of(hash), hash }, key)
 }

@@ -2,14 +2,18 @@
 import { counted } from '../../../common/plural.ts'
 import { expireOldVersions } from '../../../platform/object-store/versioning.ts'
 import { progress } from '../../../platform/terminal/progress.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult } from '../../../roles/cli/output.ts'
 import {
   bucketKeepsOldVersions,
   checkPictures,
-  describeLost,
+  describeLosses,
   movePictures,
   prunePictures,
 } from '../../../office/work/bucket.ts'
+import { copiesIn } from '../../backup/pictures/sealed.ts'
+import { readKeyFile } from '../../backup/sealed/keys.ts'
+import { openStore } from '../../backup/store/open.ts'
 import type { Connection } from '../connection.ts'
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
@@ -30,16 +34,39 @@ export async function move(connection: Connection): Promise<boolean> {
   return moved.damaged.length === 0
 }
 
+type CheckFlags = { readonly quick?: boolean; readonly key?: string }
+
 /** False if some are lost. */
 export async function check(
   connection: Connection,
-  { quick: isQuick = false }: { readonly quick?: boolean },
+  { quick: isQuick = false, key }: CheckFlags,
 ): Promise<boolean> {
-  const done = progress.begin(() => 'Checking the bucket')
-  const checked = await checkPictures(connection.call(), { isQuick }).finally(done)
-  const fine = `Checked ${counted(checked.pictures, 'picture')} in the bucket. None is lost.`
-  printResult(connection, checked, checked.lost.length === 0 ? fine : describeLost(checked))
+  const findCopy = key === undefined ? undefined : await copiesFor(connection, key)
+  let count = 0
+  const done = progress.begin(() => `Checking the bucket: ${count}`)
+  const onProgress = (pictures: number): void => {
+    count = pictures
+  }
+  const checking = { isQuick, findCopy, onProgress }
+  const checked = await checkPictures(connection.call(), checking).finally(done)
+  const lines = describeLosses(checked)
+  if (checked.lost.length === 0) {
+    lines.push(`Checked ${counted(checked.pictures, 'picture')} in the bucket. None is lost.`)
+  }
+  printResult(connection, checked, lines.join('\n'))
   return checked.lost.length === 0
+}
+
+async function copiesFor({ cluster, call }: Connection, keyFile: string) {
+  const key = await readKeyFile(keyFile)
+  const { backups } = cluster.config
+  if (backups === undefined) {
+    throw new UsageError(
+      '--key puts pictures back from the store of backups, but neither BACKUP_S3_URL nor BACKUP_DIR ' +
+        'is set here. Run this on a machine that makes backups.',
+    )
+  }
+  return await copiesIn({ store: openStore(backups.store), key }, call().office.productGroups)
 }
 
 const remedy = `To free it, ${expireOldVersions}.`
@@ -64,8 +91,8 @@ export async function prune(connection: Connection, flags: PruneFlags): Promise<
   }
   if (inherited > 0) {
     lines.push(
-      `Left ${counted(inherited, 'unused object')} from before a restore. If the marketplace that ` +
-        'made the backup is gone for good, add --take-over.',
+      `Left ${counted(inherited, 'unused object')} that another marketplace may use, because one ` +
+        'was restored from the other. If that one is gone for good, add --take-over.',
     )
   }
   if (foreign > 0) lines.push(`Left ${counted(foreign, 'object')} of others.`)

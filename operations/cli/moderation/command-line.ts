@@ -92,13 +92,14 @@ function addBucketCommands(parent: Command): void {
   )
   addOfficeCommand(parent, 'check-pictures', 'name the pictures that the bucket has lost')
     .option('--quick', 'only look for missing ones, without reading them')
+    .option('--key <keyfile>', 'put them back from the store of backups, which this file opens')
     .action((flags) =>
       runChecking(flags, async (connection) => (await bucket()).check(connection, flags)),
     )
   addOfficeCommand(parent, 'prune-pictures', 'delete long unused pictures from the bucket')
     .option('--days <n>', 'how long they must have been unused', wholeNumber(0), 30)
     .option('--dry-run', 'count them, and change nothing')
-    .option('--take-over', 'after a restore: the marketplace that made the backup is gone for good')
+    .option('--take-over', 'after a restore: the other marketplace is gone for good')
     .action((flags) =>
       runConnected(flags, async (connection) => (await bucket()).prune(connection, flags)),
     )
