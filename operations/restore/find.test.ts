@@ -91,9 +91,13 @@ async function putPiece(serial: number, hour: number, stream = 10): Promise<stri
 }
 
 /** What the backups say of a marketplace that is restored from this backup now. */
-async function restoredFrom(name: string | undefined, marketplace: string): Promise<Options> {
+async function restoredFrom(
+  name: string | undefined,
+  marketplace: string,
+  way = {},
+): Promise<Options> {
   const { manifest } = await findNamed(String(name), store, key)
-  const predecessors = predecessorsAfter(manifest, await readHistories(store, key))
+  const predecessors = predecessorsAfter(manifest, await readHistories(store, key), way)
   return { marketplace, predecessors, lineage: [...manifest.lineage, `bound ${marketplace}`] }
 }
 
@@ -243,6 +247,13 @@ describe('a restored marketplace', () => {
     await expect(chosen()).rejects.toThrow(asked)
   })
 
+  it('follows the one that it has undone by going back once more', async () => {
+    const [early, late] = await putAll([1, 2])
+    await putAll([3], await restoredFrom(late, second, { goesBack: true }))
+    const [again] = await putAll([4], await restoredFrom(early, third, { goesBack: true }))
+    expect(await chosen()).toBe(again)
+  })
+
   it('is known by its lineage after a restore by hand, unless both have run at once', async () => {
     const [original] = await putAll([1], { accounts: 900 })
     const byHand = { ...(await restoredFrom(original, second)), predecessors: [], secret: 'new' }
@@ -277,20 +288,20 @@ describe('a restored marketplace', () => {
 })
 
 describe('the backup before a moment', () => {
-  const before = async (hour: number): Promise<string> =>
+  const startFor = async (hour: number): Promise<string> =>
     (await findBefore(store, key, Date.parse(at(hour)))).name
 
   it('may be one of a predecessor, and needs no later one to be whole', async () => {
     const [oldest, original] = await putAll([1, 2])
     const [restored, damaged] = await putAll([5, 6], await restoredFrom(original, second))
     writeFileSync(join(folder, String(damaged)), 'rubbish')
-    expect([await before(1), await before(4), await before(5.5)]).toEqual([
+    expect([await startFor(1), await startFor(4), await startFor(5.5)]).toEqual([
       oldest,
       original,
       restored,
     ])
-    await expect(before(7)).rejects.toThrow(`${damaged} is damaged`)
-    await expect(before(0)).rejects.toThrow(/No backup in .* is as old as .* The oldest is of/)
+    await expect(startFor(7)).rejects.toThrow(`${damaged} is damaged`)
+    await expect(startFor(0)).rejects.toThrow(/No backup in .* is as old as .* The oldest is of/)
   })
 
   it.each([
@@ -298,13 +309,20 @@ describe('the backup before a moment', () => {
     ['a year ahead', YEAR],
   ])('is none that was taken later while the clock was %s', async (_, error) => {
     const names = await putAll([30, 31, 32 + error, 33 + error, 34, 35])
-    const found = [await before(30.5), await before(31.5), await before(33.5), await before(34.5)]
+    const found = [
+      await startFor(30.5),
+      await startFor(31.5),
+      await startFor(33.5),
+      await startFor(34.5),
+    ]
     expect(found).toEqual([names[0], names[1], names[1], names[4]])
   })
 
   it('is left to the operator if the clock has shown that time twice', async () => {
     const names = await putAll([0, 30, 8, 9])
-    await expect(before(8.5)).rejects.toThrow(new RegExp(`twice.*\n  ${names[2]}.*\n  ${names[0]}`))
+    await expect(startFor(8.5)).rejects.toThrow(
+      new RegExp(`twice.*\n  ${names[2]}.*\n  ${names[0]}`),
+    )
   })
 })
 

@@ -35,11 +35,14 @@ export function replacedBy(history: OpenHistory, all: readonly OpenHistory[]): S
   return line
 }
 
-/** What the restore that made `later` has noted of `earlier`. Only that machine's backups have it. */
+/** What the restore that made `later` has noted of `earlier`. */
 export function noteOn(earlier: History, later: History): Predecessor | undefined {
-  return later.backups
-    .flatMap(({ found }) => found?.manifest.predecessors ?? [])
-    .find(({ marketplace }) => marketplace === earlier.marketplace)
+  return notesIn(later).find(({ marketplace }) => marketplace === earlier.marketplace)
+}
+
+/** Only the backups of the machine that has done the restore have them. */
+function notesIn({ backups }: History): Predecessor[] {
+  return backups.flatMap(({ found }) => found?.manifest.predecessors ?? [])
 }
 
 /** Whether `later` descends from `earlier`, and that one has stored nothing since. */
@@ -71,6 +74,11 @@ function resembles(later: Manifest, earlier: Manifest): boolean {
   return secretOf(later) === secretOf(earlier) && 2 * sizeOf(later) > sizeOf(earlier)
 }
 
+type Way = {
+  /** The store has chosen the backup for a moment in the past of its newest marketplace. */
+  readonly goesBack?: boolean
+}
+
 /**
  * Call it at the end of a restore from `found`, but not of a rehearsal. The restored marketplace can
  * then thin out the backups that it has come from. It notes nothing if the store cannot be read.
@@ -80,37 +88,38 @@ export async function rememberPredecessors(
   { config, directory }: Pick<Cluster, 'config' | 'directory'>,
   found: Found,
   key: OperatorKey,
+  way: Way = {},
 ): Promise<void> {
   if (config.backups === undefined) return
   try {
     const histories = await readHistories(openStore(config.backups.store), key)
-    savePredecessors(directory.path, predecessorsAfter(found.manifest, histories))
+    savePredecessors(directory.path, predecessorsAfter(found.manifest, histories, way))
   } catch (error) {
     if (!(error instanceof AppError || error instanceof NewerData)) throw error
   }
 }
 
 /** The latest first. Their files will be deleted, so a resemblance is not enough. */
-export function predecessorsAfter(restored: Manifest, { open, closed }: Histories): Predecessor[] {
-  const source = open.find(({ marketplace }) => marketplace === restored.marketplace)
-  const manifests = [
-    restored,
-    ...(source?.backups.flatMap(({ found }) => found?.manifest ?? []) ?? []),
-  ]
-  const noted = manifests.flatMap(({ predecessors }) => predecessors)
-  const ancestors = inOrderOfSuccession(open).filter(({ newest }) =>
-    descendsFrom(restored, newest.manifest),
-  )
-  const ids = [restored, ...ancestors, ...noted].map(({ marketplace }) => marketplace)
+export function predecessorsAfter(
+  restored: Manifest,
+  { open, closed }: Histories,
+  { goesBack = false }: Way = {},
+): Predecessor[] {
+  const line = inOrderOfSuccession(open)
+  const source = line.find(({ marketplace }) => marketplace === restored.marketplace)
+  // Going back to before an earlier restore also replaces the marketplace which that one has made.
+  const isUndone = (one: OpenHistory): boolean =>
+    goesBack &&
+    source !== undefined &&
+    (noteOn(source, one) !== undefined || descendsFrom(one.newest.manifest, restored))
+  const ancestors = line.filter(({ newest }) => descendsFrom(restored, newest.manifest))
+  const replaced = [...line.filter(isUndone), ...(source ? [source] : [])]
+  const noted = [...replaced.flatMap(notesIn), ...restored.predecessors]
+  const ids = [...replaced, restored, ...ancestors, ...noted].map((one) => one.marketplace)
   return [...new Set(ids)].map((marketplace) => {
     const isIt = (one: History): boolean => one.marketplace === marketplace
     const { backups = [] } = open.find(isIt) ?? closed.find(isIt) ?? {}
-    const serials = [
-      open.find(isIt)?.end.serial ?? 0,
-      noted.find((one) => one.marketplace === marketplace)?.serial ?? 0,
-      ...backups.map(({ serial }) => serial),
-    ]
-    const takenAtMs = Math.max(0, ...backups.map((one) => one.takenAtMs))
-    return { marketplace, serial: Math.max(...serials), takenAtMs }
+    const serial = Math.max(open.find(isIt)?.end.serial ?? 0, ...backups.map((one) => one.serial))
+    return { marketplace, serial, takenAtMs: Math.max(0, ...backups.map((one) => one.takenAtMs)) }
   })
 }

@@ -11,6 +11,7 @@ import type { BackupsConfig } from '../../cluster/config/backups.ts'
 import { isOnDataDisk } from './marketplace.ts'
 import { workFolderIn } from '../../cluster/status/backups-state.ts'
 import { backupName } from '../store/names.ts'
+import { readPredecessors } from '../store/predecessors.ts'
 import type { BackupStore } from '../store/store.ts'
 import { thinOut } from './thin-out.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
@@ -72,7 +73,9 @@ export async function takeBackup(
     const { header, lineage } = await validateOwn(path, signal)
     const { takenAt } = header
     const name = backupName(marketplace, takenAt, serial, { beginsStream: head !== undefined })
-    const about = { marketplace, serial, lineage, takenAt, totals, carried: carriedBy(job.cluster) }
+    const predecessors = readPredecessors(cluster.directory.path)
+    const carried = carriedBy(job.cluster)
+    const about = { marketplace, serial, lineage, predecessors, takenAt, totals, carried }
     await store.write(name, untilAborted(seal(path, about, config.key), signal), sizeBytes)
     const takenAtMs = Date.parse(takenAt)
     const tookMs = Math.round(performance.now() - startedAtMs)

@@ -2,7 +2,6 @@
  * The names of backups and pieces in a store. Several marketplaces may share one, so each name has
  * an id. Within a marketplace, serials give the order, whatever a clock has said (decision 82).
  */
-import type { BackupStore } from './store.ts'
 
 export type StoredFile = { readonly name: string; readonly sizeBytes: number }
 
@@ -69,7 +68,7 @@ export function serialOfPiece(marketplace: string, name: string): number | undef
 
 /** The pieces with a serial above `afterSerial`, oldest first. Rejects like `store.list()`. */
 export async function listPieces(
-  store: Pick<BackupStore, 'list'>,
+  store: { list(prefix: string, after: string): Promise<StoredFile[]> },
   marketplace: string,
   afterSerial: number,
 ): Promise<StoredPiece[]> {
