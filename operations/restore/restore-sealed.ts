@@ -120,7 +120,8 @@ async function finish(job: Job, outcome: Outcome, options: SealedOptions): Promi
   if (!options.rehearse) {
     addToFile(settingsPath, plan.added, `Restored from the backup of ${takenAt}.`)
     keepSecret(directory)
-    await rememberPredecessors(cluster, found, options.key)
+    const goesBack = options.backup === undefined && typeof options.until === 'number'
+    await rememberPredecessors(cluster, found, options.key, { goesBack })
     if (config.isPublic) markPublic(directory, { name: config.shopName })
   }
   const exitCode = reportAudit(outcome.audit)
