@@ -1,16 +1,13 @@
 /** Checks the store of the automatic backups, and that a machine is there to take them. */
-import { randomBytes } from 'node:crypto'
-import { Readable } from 'node:stream'
 import { AppError } from '../../common/errors.ts'
-import { expireOldVersions, keepsOldVersions } from '../../platform/object-store/versioning.ts'
 import { marketplaceIdOf } from '../backup/automatic/marketplace.ts'
 import { listUnlessMissing } from '../backup/automatic/missing-disk.ts'
 import { CLOCK_SLACK_MS, type Known, nextTurn } from '../backup/automatic/schedule.ts'
+import { examineBucket, tryStore } from '../backup/store/examine.ts'
 import { readNotes } from '../backup/store/machines.ts'
 import { backupsAmong, type StoredBackup } from '../backup/store/names.ts'
 import { openStore } from '../backup/store/open.ts'
 import { type Predecessor, readPredecessors, replacedAmong } from '../backup/store/predecessors.ts'
-import type { BackupStore } from '../backup/store/store.ts'
 import { type Cluster, isOnOneMachine } from '../cluster/cluster.ts'
 import { isOnDuty } from '../cluster/duties.ts'
 import { formatAge, formatList, formatSize } from '../cluster/format.ts'
@@ -28,7 +25,7 @@ export async function checkBackups(cluster: Cluster): Promise<Finding[]> {
   const findings: Finding[] = []
   try {
     const files = await listUnlessMissing({ cluster, config, store })
-    await tryWriting(store)
+    await tryStore(store)
     const marketplace = marketplaceIdOf(await readStatus(cluster, 'customers'))
     if (marketplace === undefined) findings.push(ok(subject, `${store.place} takes files`))
     else {
@@ -46,22 +43,16 @@ export async function checkBackups(cluster: Cluster): Promise<Finding[]> {
         findings.push(warning(subject, 'no running process takes them', advice))
       }
     }
+    if (config.store.kind === 'bucket') {
+      findings.push(
+        ...(await examineBucket(config.store.bucket, AbortSignal.timeout(STORE_WAIT_MS))),
+      )
+    }
   } catch (cause) {
     if (!(cause instanceof AppError)) throw cause
     return [error(subject, cause.message, 'see docs/operating/backup.md#making-backups')]
   }
-  const bucket = config.store.kind === 'bucket' ? config.store.bucket : undefined
-  if (bucket && (await keepsOldVersions(bucket, { prefix: 'agora-' }))) {
-    const found = `${store.place} keeps old versions, so deleting old backups frees nothing`
-    findings.push(warning(subject, found, expireOldVersions))
-  }
   return findings
-}
-
-async function tryWriting(store: BackupStore): Promise<void> {
-  const name = `agora-doctor-${randomBytes(6).toString('hex')}`
-  await store.write(name, Readable.from([Buffer.from(name)]), name.length)
-  await store.remove(name)
 }
 
 const sizeOf = (backups: readonly StoredBackup[]): string =>

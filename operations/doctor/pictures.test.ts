@@ -67,6 +67,17 @@ it.each<[string, Machine, string]>([
     'ok: the bucket can be read and written, but does not tell whether it keeps old versions',
   ],
   [
+    'keys that may not delete',
+    {
+      store: (request, response) =>
+        (request.method === 'DELETE' ? refusing(403, 'AccessDenied') : workingStore)(
+          request,
+          response,
+        ),
+    },
+    'warning: the keys may not delete from the bucket, so prune-pictures fails',
+  ],
+  [
     'keys that are missing',
     { hasKeys: false, hasProducts: true },
     'error: PICTURES_S3_URL is set, but its keys are not',

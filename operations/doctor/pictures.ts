@@ -1,5 +1,5 @@
 /** Checks the bucket of pictures: with the keys of this machine, and by what the replicas say. */
-import { type BucketVerdict, bucketCheck } from '../../platform/object-store/check.ts'
+import { type BucketVerdict, bucketCheck, mayDelete } from '../../platform/object-store/check.ts'
 import { expireOldVersions } from '../../platform/object-store/versioning.ts'
 import type { ClusterConfig } from '../cluster/config.ts'
 import { bucketWarnings, withPicturesPage } from '../cluster/status/pictures.ts'
@@ -23,7 +23,8 @@ export async function checkPictureBucket(
     errors.push(error(subject, 'PICTURES_S3_URL is set, but its keys are not', advice))
   }
   // A machine without products replicas need not reach the store.
-  if (hasKeys && (hasProducts || verdicts.length === 0)) {
+  const triesKeys = hasKeys && (hasProducts || verdicts.length === 0)
+  if (triesKeys) {
     const verdict = await bucketCheck(config, checkOptions)()
     verdicts.push(verdict)
     const { fault } = verdict
@@ -32,6 +33,10 @@ export async function checkPictureBucket(
     }
   }
   if (errors.length > 0) return errors
+  if (triesKeys && !(await mayDelete(config, checkOptions))) {
+    const found = 'the keys may not delete from the bucket, so prune-pictures fails'
+    return [warning(subject, found, withPicturesPage('allow them s3:DeleteObject'))]
+  }
   if (verdicts.length > 0) return [ofWorkingBucket(verdicts)]
   if (config === undefined) return []
   return [ok(subject, 'not checked: run ./agora doctor on a machine with the keys of the bucket')]

@@ -9,6 +9,7 @@ import { listenLocally } from '../../platform/testing/listen.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { readKeyFile } from '../backup/sealed/keys.ts'
 import { backupName } from '../backup/store/names.ts'
+import { startFakeS3 } from '../backup/store/testing/fake-s3.ts'
 import { ClusterDirectory } from '../cluster/directory.ts'
 import { readPublicMark } from '../cluster/directory/public-mark.ts'
 import { type InitFlags, init } from './init.ts'
@@ -130,6 +131,27 @@ it('warns of a bucket that cannot be used', async () => {
   const backups = `http://127.0.0.1:${await listenLocally(store)}/missing`
   await run({ backups, backupAccessKey: 'a', backupSecretKey: 'b' }).finally(() => store.close())
   expect(said).toContain(`the bucket ${backups} does not exist`)
+})
+
+it.each([
+  ['PUT', 'to write files; allow them s3:PutObject'],
+  ['GET', 'to read files; allow them s3:GetObject'],
+  ['DELETE', 'to delete files; allow them s3:DeleteObject'],
+  ['uploads', 'may keep and bill; allow them s3:ListBucketMultipartUploads.'],
+  ['abort', 'may keep and bill; allow them s3:AbortMultipartUpload.'],
+])('warns of keys for which the bucket refuses %s', async (refused, warning) => {
+  const s3 = await startFakeS3()
+  s3.refusal = (call) => (call === refused ? [403, 'AccessDenied'] : undefined)
+  await run({ backups: s3.config.url, backupAccessKey: 'a', backupSecretKey: 'b' })
+  expect(said).toContain(warning)
+})
+
+it('says that a working bucket is not locked, and leaves nothing in it', async () => {
+  const s3 = await startFakeS3()
+  await run({ backups: s3.config.url, backupAccessKey: 'a', backupSecretKey: 'b' })
+  expect(said).toContain('The bucket: not locked, so whoever has its keys can delete the backups')
+  expect(said).not.toMatch(/warning: .*bucket/)
+  expect(s3.objects.size).toBe(0)
 })
 
 it.each<[Partial<InitFlags>, string]>([

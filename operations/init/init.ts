@@ -14,8 +14,9 @@ import { write } from '../../platform/terminal/style.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import { newKey } from '../backup/sealed/keys.ts'
+import { examineBucket, tryStore } from '../backup/store/examine.ts'
 import { backupsAmong } from '../backup/store/names.ts'
-import { openStore } from '../backup/store/open.ts'
+import { openStore, openStoreToRestore } from '../backup/store/open.ts'
 import { plannedCluster } from '../cluster/cluster.ts'
 import { type ClusterConfig, clusterConfig } from '../cluster/config.ts'
 import { formatMachineKey } from '../cluster/config/backup-key.ts'
@@ -201,8 +202,9 @@ function makeBackupFolder(path: string): void {
 /** After a dead disk, a new marketplace and a second key file are the last thing she needs. */
 async function refuseUsedStore({ backups }: ClusterConfig): Promise<void> {
   if (backups === undefined) return
-  const store = openStore(backups.store, AbortSignal.timeout(bucketWaitMs))
-  // backupWarnings() tells of a store that fails.
+  // backupWarnings() tells of a store that fails, and of keys that lack a right.
+  const options = { signal: AbortSignal.timeout(bucketWaitMs), warn: () => undefined }
+  const store = openStoreToRestore(backups.store, options)
   if (backupsAmong(await store.list().catch(() => [])).length === 0) return
   throw new UsageError(`Nothing was written, because ${store.place} has backups of a marketplace.
   To bring that one back:      ./agora restore --key KEYFILE, as in docs/operating/backup.md
@@ -226,11 +228,20 @@ async function backupWarnings({ backups, dataDir }: ClusterConfig): Promise<stri
     return [...(isSameDisk ? [warning] : []), ...serviceWarnings(store.path)]
   }
   try {
-    await openStore(store, AbortSignal.timeout(bucketWaitMs)).list()
-    return []
+    const signal = AbortSignal.timeout(bucketWaitMs)
+    const bucket = openStore(store, signal)
+    // Listing comes first, because some stores create a missing bucket at the first write.
+    await bucket.list()
+    await tryStore(bucket)
+    say('The keys can list, write, read and delete in the bucket of backups.')
+    const findings = await examineBucket(store.bucket, signal)
+    for (const { level, found } of findings) if (level === 'ok') say(`The bucket: ${found}`)
+    return findings.flatMap(({ found, advice }) =>
+      advice ? `The bucket: ${found}; ${advice}.` : [],
+    )
   } catch (error) {
     if (!(error instanceof AppError)) throw error
-    return [`${error.message}. Until then, no backup is stored. The settings are in .env.`]
+    return [`${error.message}. Until then, backups fail. The settings are in .env.`]
   }
 }
 

@@ -1,13 +1,14 @@
 /** Turns the flags of `./agora restore --key` into a list, a restore or a rehearsal. */
 import { storeConfig } from '../cluster/config/backups.ts'
 import { readKeyFile } from '../backup/sealed/keys.ts'
-import { openStore } from '../backup/store/open.ts'
+import { openStoreToRestore } from '../backup/store/open.ts'
 import type { BackupStore } from '../backup/store/store.ts'
 import { processEnvironment } from '../../platform/config.ts'
 import { ConfigError, ConfigReader } from '../../platform/config-reader.ts'
 import { shellWord } from '../../platform/postgres/processes.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
+import { say } from '../../roles/cli/output.ts'
 import { requireStore } from './find.ts'
 import { listBackups } from './list.ts'
 import { restoreSealed } from './restore-sealed.ts'
@@ -58,5 +59,5 @@ function configuredStore(): BackupStore | undefined {
   const read = new ConfigReader(processEnvironment())
   const { store } = storeConfig(read)
   if (read.problems().length > 0) throw new ConfigError(read.problems())
-  return store && openStore(store)
+  return store && openStoreToRestore(store, { warn: (sentence) => say(`warning: ${sentence}`) })
 }

@@ -1,10 +1,10 @@
 /** Stores that misbehave. test/system/faults/bucket.ts uses a real one. */
-import { createServer, type RequestListener } from 'node:http'
+import { createServer, type IncomingHttpHeaders, type RequestListener } from 'node:http'
 import { expect, it, onTestFinished } from 'vitest'
 import { errorOf } from '../testing/errors.ts'
 import { listenLocally } from '../testing/listen.ts'
 import { openBucket } from './bucket.ts'
-import { refusing } from './store.fixture.ts'
+import { refusing, unsignedAmong } from './store.fixture.ts'
 
 async function bucketAt(listener: RequestListener, timeoutMs = 60_000) {
   const server = createServer(listener)
@@ -35,6 +35,17 @@ it('signs with the given keys, and follows no redirect', async () => {
   })
   await expect(bucket.put('a', Buffer.from('a'), 'image/png')).rejects.toThrow('307')
   expect(asked).toEqual([expect.stringMatching(/^\/pictures\/a \S+ Credential=me\/\d+\/here\/s3/)])
+})
+
+it('sends the checksum of a picture, and no header that Ceph wants signed and is not', async () => {
+  let sent: IncomingHttpHeaders = {}
+  const bucket = await bucketAt(({ headers }, response) => {
+    sent = headers
+    response.end()
+  })
+  await bucket.put('a', Buffer.from('a'), 'image/png')
+  expect(sent['content-md5']).toBe('DMF1ucDxtqgxw5niaXcmYQ==')
+  expect(unsignedAmong(sent)).toEqual([])
 })
 
 it('stops reading an answer that does not end', async () => {

@@ -2,6 +2,7 @@
  * A bucket of an S3-compatible store. It calls only the given URL, with the given keys, and follows
  * no redirect. Each call has a bound on its time and on the bytes of its answer.
  */
+import { createHash } from 'node:crypto'
 import type { S3mini } from 's3mini'
 import { AppError, messageOf } from '../../common/errors.ts'
 import type { BucketConfig } from './s3-client.ts'
@@ -85,7 +86,7 @@ export function openBucket(config: BucketConfig, timeoutMs = STORE_TIMEOUT_MS): 
   }
 
   return {
-    put: (key, bytes, type) => call(async (s3) => void (await s3.putObject(key, bytes, type))),
+    put: (key, bytes) => call((s3) => putWhole(s3, key, bytes)),
     read: (key, bytesMax, options) => call((s3) => readStart(s3, key, bytesMax), options),
     list: (prefix, after, limit) =>
       call(async (s3) => {
@@ -104,6 +105,21 @@ export function openBucket(config: BucketConfig, timeoutMs = STORE_TIMEOUT_MS): 
       }),
     remove: (key) => call(async (s3) => void (await s3.deleteObject(key))),
   }
+}
+
+export const md5Of = (bytes: Uint8Array): Buffer => createHash('md5').update(bytes).digest()
+
+/** The store compares it with what arrives. Under a default retention, S3 demands it. */
+export const checksumHeader = (md5: Buffer): object => ({ 'content-md5': md5.toString('base64') })
+
+/** Writes an object in one request. Rejects with the errors of s3mini. */
+export async function putWhole(
+  s3: S3mini,
+  key: string,
+  bytes: Uint8Array,
+  md5: Buffer = md5Of(bytes),
+): Promise<void> {
+  await s3.putObject(key, bytes, undefined, undefined, { ...checksumHeader(md5) })
 }
 
 /** Undefined: the bucket has no such object. Rejects with the errors of s3mini. */

@@ -1,9 +1,10 @@
 /** Finds out whether a bucket works, and what to do if it does not. It stores nothing there. */
 import type { S3mini } from 's3mini'
 import { messageOf } from '../../common/errors.ts'
-import { readStart } from './bucket.ts'
+import { putWhole, readStart } from './bucket.ts'
 import type { BucketConfig } from './s3-client.ts'
-import { askVersioning, elementsOf } from './versioning.ts'
+import { askVersioning } from './versioning.ts'
+import { elementsOf } from './xml.ts'
 
 export type BucketFault = { readonly found: string; readonly advice: string }
 
@@ -78,9 +79,8 @@ export function bucketCheck(config: BucketConfig, options: CheckOptions): Bucket
  * byte. A real write would leave an old version behind at each check of a bucket with versioning.
  */
 async function tryWriting(s3: S3mini, key: string): Promise<void> {
-  const wrongChecksum: object = { 'content-md5': Buffer.alloc(16).toString('base64') }
   try {
-    await s3.putObject(key, 'x', 'text/plain', undefined, { ...wrongChecksum })
+    await putWhole(s3, key, Buffer.from('x'), Buffer.alloc(16))
   } catch (error) {
     if (['BadDigest', 'InvalidDigest'].includes(Object(error).serviceCode)) return
     throw error
@@ -89,8 +89,29 @@ async function tryWriting(s3: S3mini, key: string): Promise<void> {
   await s3.deleteObject(key).catch(() => undefined)
 }
 
+/** It deletes an object that does not exist. In a bucket with versioning, that leaves a marker. */
+export async function mayDelete(
+  config: BucketConfig,
+  { prefix, timeoutMs }: CheckOptions,
+): Promise<boolean> {
+  const { s3Clients } = await import('./s3-client.ts')
+  const s3 = s3Clients(config)(AbortSignal.timeout(timeoutMs))
+  return await s3.deleteObject(`${prefix}access-check`).catch((error) => !isDenied(error))
+}
+
+/** Whether the store knows the keys, and they lack a right. */
+export const isDenied = (error: unknown): boolean => Object(error).serviceCode === 'AccessDenied'
+
 type Access = 'read and list' | 'write to' | 'use'
-type Attempt = BucketConfig & { readonly variables: string; readonly access: Access }
+
+/** What a request does, such as `write files`, and S3's name of the right that it takes. */
+export type Right = { readonly to: string; readonly name: string }
+
+type Attempt = BucketConfig & {
+  readonly variables: string
+  readonly access: Access
+  readonly right?: Right
+}
 
 /** Of a store's own words, only a name is repeated. The others may quote the access key. */
 const nameIn = (text: unknown): string | undefined => /^[\w.-]{1,64}$/.exec(`${text ?? ''}`)?.[0]
@@ -98,7 +119,7 @@ const nameIn = (text: unknown): string | undefined => /^[\w.-]{1,64}$/.exec(`${t
 /** The codes are those of S3's list of error responses. */
 export function describeFailure(
   error: unknown,
-  { url, region, variables, access }: Attempt,
+  { url, region, variables, access, right }: Attempt,
 ): BucketFault {
   const { status, serviceCode, body = '' } = Object(error)
   const store = `the object store at ${new URL(url).host}`
@@ -146,8 +167,11 @@ export function describeFailure(
       }
     case 'AccessDenied':
       return {
-        found: `the keys may not ${access} the bucket ${url}`,
-        advice: `allow them to get, put, delete and list objects, or correct ${variables}_ACCESS_KEY`,
+        found: `the keys may not ${access} the bucket ${url}${right ? ` to ${right.to}` : ''}`,
+        // Garage gives the same answer to a wrong key of either kind.
+        advice:
+          `allow them ${right?.name ?? 'to get, put, delete and list objects'}, or correct ` +
+          `${variables}_ACCESS_KEY and ${variables}_SECRET_KEY`,
       }
     default:
       return {

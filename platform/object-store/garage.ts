@@ -7,14 +7,13 @@ import { type LocalStore, localRegion, newKeys, runTool, startProgram } from './
 /** It uses two ports from `firstPort` on. */
 export async function startGarage(folder: string, firstPort: number): Promise<LocalStore> {
   const [keys, readOnlyKeys] = [newKeys(), newKeys()]
-  const environment = { GARAGE_CONFIG_FILE: join(folder, 'garage.toml') }
-  const garage = (...words: string[]) => runTool(folder, ['garage', ...words], environment)
+  const config = join(folder, 'garage.toml')
+  const garage = (...words: string[]) => runTool(folder, ['garage', '-c', config, ...words])
   mkdirSync(folder, { recursive: true })
-  writeFileSync(environment.GARAGE_CONFIG_FILE, configFor(folder, firstPort), { mode: 0o600 })
+  writeFileSync(config, configFor(folder, firstPort), { mode: 0o600 })
   return await startProgram({
     folder,
-    command: ['garage', 'server'],
-    environment,
+    command: ['garage', '-c', config, 'server'],
     port: firstPort,
     keys,
     readOnlyKeys,

@@ -3,6 +3,7 @@ import { execFile, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdirSync } from 'node:fs'
+import { connect } from 'node:net'
 import { promisify } from 'node:util'
 import { S3mini } from 's3mini'
 import { until } from '../until.ts'
@@ -89,6 +90,11 @@ export async function runTool(
   return (await promisify(execFile)(name, words, surroundings(folder, environment))).stdout
 }
 
+async function takesConnections(port: number): Promise<void> {
+  const socket = connect(port, '127.0.0.1')
+  await once(socket, 'connect').finally(() => socket.destroy())
+}
+
 /** Resolves when it stores objects. It ends with this process at the latest. */
 export async function startProgram(program: StoreProgram): Promise<LocalStore> {
   const { folder, port, keys, readOnlyKeys } = program
@@ -135,7 +141,7 @@ export async function startProgram(program: StoreProgram): Promise<LocalStore> {
   }
 
   try {
-    await untilItWorks(() => fetch(origin, { method: 'HEAD' }), 'takes connections')
+    await untilItWorks(() => takesConnections(port), 'takes connections')
     await program.setUp?.()
     const bucket = await addBucket('pictures')
     return {

@@ -4,23 +4,34 @@ import { join } from 'node:path'
 import { type Keys, type LocalStore, newKeys, runTool, startProgram } from './local-store.ts'
 
 export type Minio = LocalStore & {
-  /** Runs MinIO's client with all rights. The server's alias is `store`. */
+  /** Runs MinIO's client. The server's alias is `store`. */
   mc(...words: string[]): Promise<string>
-  /** New keys that may do only this, such as `s3:GetObject`, in all buckets. */
-  addKeys(actions: readonly string[]): Promise<Keys>
+  /** New keys with this policy, in S3's JSON. */
+  addKeys(policy: string): Promise<Keys>
+}
+
+/** MinIO's client works with other stores, too. `folder` gets its settings. */
+export function mcFor(folder: string, access: Keys & { readonly url: string }): Minio['mc'] {
+  const { url, accessKey, secretKey } = access
+  const alias = { MC_HOST_store: `http://${accessKey}:${secretKey}@${new URL(url).host}` }
+  return (...words) => runTool(folder, ['mc', ...words], alias)
+}
+
+/** In all buckets. */
+export function policyAllowing(...actions: string[]): string {
+  const statement = { Effect: 'Allow', Action: actions, Resource: ['arn:aws:s3:::*'] }
+  return JSON.stringify({ Version: '2012-10-17', Statement: [statement] })
 }
 
 /** It uses only that port. */
 export async function startMinio(folder: string, port: number): Promise<Minio> {
   const [keys, readOnlyKeys] = [newKeys(), newKeys()]
-  const alias = { MC_HOST_store: `http://${keys.accessKey}:${keys.secretKey}@127.0.0.1:${port}` }
-  const mc: Minio['mc'] = (...words) => runTool(folder, ['mc', ...words], alias)
+  const mc = mcFor(folder, { url: `http://127.0.0.1:${port}`, ...keys })
 
-  async function allow(user: Keys, actions: readonly string[]): Promise<Keys> {
+  async function allow(user: Keys, policy: string): Promise<Keys> {
     const name = user.accessKey
-    const statement = { Effect: 'Allow', Action: actions, Resource: ['arn:aws:s3:::*'] }
     const path = join(folder, `${name}.json`)
-    writeFileSync(path, JSON.stringify({ Version: '2012-10-17', Statement: [statement] }))
+    writeFileSync(path, policy)
     await mc('admin', 'user', 'add', 'store', name, user.secretKey)
     await mc('admin', 'policy', 'create', 'store', name, path)
     await mc('admin', 'policy', 'attach', 'store', name, '--user', name)
@@ -42,8 +53,8 @@ export async function startMinio(folder: string, port: number): Promise<Minio> {
     readOnlyKeys,
     async setUp() {
       await mc('ready', 'store')
-      await allow(readOnlyKeys, ['s3:GetObject', 's3:ListBucket'])
+      await allow(readOnlyKeys, policyAllowing('s3:GetObject', 's3:ListBucket'))
     },
   })
-  return { ...store, mc, addKeys: (actions) => allow(newKeys(), actions) }
+  return { ...store, mc, addKeys: (policy) => allow(newKeys(), policy) }
 }

@@ -2,7 +2,8 @@
 import { createServer } from 'node:http'
 import { expect, it, onTestFinished } from 'vitest'
 import { listenLocally } from '../testing/listen.ts'
-import { keepsOldVersions } from './versioning.ts'
+import { s3Clients } from './s3-client.ts'
+import { askVersioning } from './versioning.ts'
 
 type Answer = readonly [status: number, body: string]
 
@@ -26,7 +27,7 @@ async function ask(answers: Record<'versioning' | 'lifecycle', Answer>) {
   const url = `http://127.0.0.1:${await listenLocally(server)}/pictures`
   onTestFinished(() => void server.close().closeAllConnections())
   const config = { url, region: 'here', accessKey: 'me', secretKey: 'made-up' }
-  return await keepsOldVersions(config, { prefix: 'products/', timeoutMs: 60_000 })
+  return await askVersioning(s3Clients(config)(AbortSignal.timeout(60_000)), 'products/')
 }
 
 it.each([

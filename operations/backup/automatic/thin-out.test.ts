@@ -56,6 +56,14 @@ it('asks for no pieces unless the oldest backup goes', async () => {
   expect(remove).toHaveBeenCalledTimes(1)
 })
 
+it('tells of unfinished uploads that stay, and still deletes the pieces', async () => {
+  const removeUnfinished = () => Promise.reject(new AppError('UNAVAILABLE', { message: 'Denied.' }))
+  expect(await thin(trade(0, 71), { ...plain, removeUnfinished })).toEqual([
+    'The backup is stored, but unfinished uploads stay. Denied.',
+  ])
+  expect(await piecesOf(ours)).toHaveLength(48)
+})
+
 it('deletes no piece while the backup before it is there', async () => {
   const remove = () => Promise.reject(new AppError('UNAVAILABLE', { message: 'Locked.' }))
   const removePiece = vi.fn(plain.remove)

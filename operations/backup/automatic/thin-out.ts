@@ -26,6 +26,8 @@ type Unneeded = {
   readonly reminders: readonly string[]
 }
 
+type Removed = { readonly unneeded: readonly Unneeded[]; readonly problems: readonly string[] }
+
 type Sweep = { isRunning: boolean; problems: readonly string[] }
 
 /** The last deletion of pieces that this process has begun in the background, in each store. */
@@ -41,14 +43,20 @@ export async function thinOut(
   job: Job,
   { name, isAutomatic }: { readonly name: string; readonly isAutomatic: boolean },
 ): Promise<readonly string[]> {
-  let unneeded: Unneeded[]
+  let removed: Removed
   try {
-    unneeded = await removeBackups(job, name)
+    removed = await removeBackups(job, name)
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     return [`The backup is stored, but old ones were not deleted. ${error.message}`]
   }
-  if (!isAutomatic) return await removePieces(job, unneeded)
+  const { unneeded, problems } = removed
+  const ofPieces = isAutomatic ? sweepPieces(job, unneeded) : await removePieces(job, unneeded)
+  return [...ofPieces, ...problems]
+}
+
+/** Begins to delete in the background. Returns the problems of the last time. */
+function sweepPieces(job: Job, unneeded: readonly Unneeded[]): readonly string[] {
   const last = sweeps.get(job.store)
   if (last?.isRunning) return []
   const sweep: Sweep = { isRunning: true, problems: [] }
@@ -59,11 +67,11 @@ export async function thinOut(
   return unneeded.length === 0 ? [] : (last?.problems ?? [])
 }
 
-async function removeBackups({ cluster, config, store }: Job, name: string): Promise<Unneeded[]> {
+async function removeBackups({ cluster, config, store }: Job, name: string): Promise<Removed> {
   const files = await store.list()
   const all = backupsAmong(files)
   const owned = ownedAmong(all, name, readPredecessors(cluster.directory.path))
-  if (owned === undefined) return []
+  if (owned === undefined) return { unneeded: [], problems: [] }
   const surplus = surplusBackups(owned, config.keepDays)
   const kept = all.filter((one) => !surplus.includes(one))
   const unneeded: Unneeded[] = []
@@ -79,9 +87,13 @@ async function removeBackups({ cluster, config, store }: Job, name: string): Pro
     if (reminders.length > 0) unneeded.push({ marketplace, upToSerial, reminders })
   }
   for (const one of surplus) await store.remove(one.name)
-  // This takes a permission that many keys lack, and most buckets clear such parts by themselves.
-  await store.removeUnfinished((draft) => isAbandoned(draft, owned)).catch(() => undefined)
-  return unneeded
+  const problems = await store
+    .removeUnfinished((draft) => isAbandoned(draft, owned))
+    .then(
+      () => [],
+      (error) => [`The backup is stored, but unfinished uploads stay. ${messageOf(error)}`],
+    )
+  return { unneeded, problems }
 }
 
 function remindersAmong(files: readonly StoredFile[], marketplace: string): string[] {

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { AppError, messageOf } from '../../../common/errors.ts'
 import { hashing, sha256Of } from '../checksums.ts'
 import type { StoredFile } from './names.ts'
-import type { BackupStore } from './store.ts'
+import { type BackupStore, isForgotten } from './store.ts'
 
 const draftEnding = /\.\d+\.new$/
 const NAMES_AT_ONCE = 1_024
@@ -77,8 +77,12 @@ export function openFolderStore(folder: string): BackupStore {
 
   const removeUnfinished: BackupStore['removeUnfinished'] = async (isAbandoned) => {
     for (const draft of await namesWhere((name) => draftEnding.test(name))) {
-      if (isAbandoned(draft.replace(draftEnding, '')))
-        await rm(join(folder, draft), { force: true })
+      const [path, name] = [join(folder, draft), draft.replace(draftEnding, '')]
+      // Its writer may have finished meanwhile.
+      const about = await stat(path).catch(() => undefined)
+      if (about && (isAbandoned(name) || isForgotten(name, about.mtimeMs))) {
+        await rm(path, { force: true })
+      }
     }
   }
 

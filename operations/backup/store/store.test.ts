@@ -1,18 +1,14 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { startFakeS3 } from './testing/fake-s3.ts'
 import { openBucketStore } from './bucket.ts'
 import { openFolderStore } from './folder.ts'
-import { noteName, readNotes, writeNote } from './machines.ts'
-import type { BackupStore } from './store.ts'
-
-const MiB = 2 ** 20
+import { MiB, put, storeContract } from './testing/contract.ts'
 
 async function inBucket() {
   const s3 = await startFakeS3()
@@ -29,68 +25,20 @@ async function inFolder() {
   return { store: openFolderStore(folder), leaveUnfinished, unfinished }
 }
 
-const put = (store: BackupStore, name: string, bytes: Buffer, aboutBytes = bytes.length) =>
-  store.write(name, Readable.from([bytes.subarray(0, 9), bytes.subarray(9)]), aboutBytes)
-
 describe.each([
   ['a bucket', inBucket],
   ['a folder', inFolder],
 ])('%s', (_, open) => {
-  it('gives back files of any size, also where parts and ranges end', async () => {
-    const { store } = await open()
-    for (const sizeBytes of [10, MiB / 4, 5 * MiB, 5.25 * MiB, 10 * MiB + 1]) {
-      const bytes = randomBytes(sizeBytes)
-      await put(store, 'agora-a', bytes)
-      expect(await store.list()).toEqual([{ name: 'agora-a', sizeBytes }])
-      expect((await buffer(store.read('agora-a'))).equals(bytes)).toBe(true)
-    }
-    await store.remove('agora-a')
-    expect(await store.list()).toEqual([])
-    await expect(buffer(store.read('agora-a'))).rejects.toMatchObject({ code: 'UNAVAILABLE' })
-  })
+  storeContract(open)
 
-  it('lists the names with a prefix that follow a name, in their order', async () => {
-    const { store, leaveUnfinished } = await open()
-    for (const name of ['changes-3', 'agora-a', 'changes-1', 'changes-2', 'picture-a']) {
-      await put(store, name, randomBytes(10))
-    }
-    leaveUnfinished('changes-4')
-    const names = async (...which: string[]) => (await store.list(...which)).map(({ name }) => name)
-    expect(await names()).toEqual(['agora-a'])
-    expect(await names('changes-')).toEqual(['changes-1', 'changes-2', 'changes-3'])
-    expect(await names('changes-', 'changes-1')).toEqual(['changes-2', 'changes-3'])
-  })
-
-  it('has nothing of a write that is interrupted', async () => {
-    const { store, unfinished } = await open()
-    async function* chunks() {
-      yield randomBytes(6 * MiB)
-      expect((await store.list()).map(({ name }) => name)).not.toContain('agora-a')
-      throw new Error('interrupted')
-    }
-    await expect(store.write('agora-a', chunks(), 9 * MiB)).rejects.toThrow(/^interrupted$/)
-    expect([await store.list(), unfinished()]).toEqual([[], []])
-  })
-
-  it('frees only the unfinished writes that it is told to', async () => {
+  it('frees the unfinished writes of any marketplace after a week, but none of other programs', async () => {
     const { store, leaveUnfinished, unfinished } = await open()
-    await put(store, 'agora-a', randomBytes(10))
-    for (const name of ['agora-a', 'agora-b', 'changes-1', 'picture-a']) leaveUnfinished(name)
-    await store.removeUnfinished((name) => name !== 'agora-b')
-    expect(unfinished()).toEqual(['agora-b'])
-    expect(await buffer(store.read('agora-a'))).toHaveLength(10)
-  })
-
-  it('has the notes of the machines of one marketplace, without unusable ones', async () => {
-    const { store } = await open()
-    const last = { takenAtMs: 5, tookMs: 6 }
-    await writeNote(store, noteName('ours', '/a'), last)
-    await writeNote(store, noteName('theirs', '/a'), undefined)
-    await put(store, noteName('ours', '/b'), Buffer.from('{"version":1,"host":'))
-    const gone = { name: noteName('ours', '/c'), sizeBytes: 9 }
-    expect(await readNotes(store, [gone, ...(await store.list())], 'ours')).toMatchObject([
-      { name: noteName('ours', '/a'), last },
-    ])
+    for (const name of ['agora-a', 'changes-1', 'other']) leaveUnfinished(name)
+    await store.removeUnfinished(() => false)
+    expect(unfinished()).toHaveLength(3)
+    const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 8 * 86_400_000)
+    await store.removeUnfinished(() => false).finally(() => now.mockRestore())
+    expect(unfinished()).toEqual(['other'])
   })
 })
 
@@ -134,6 +82,51 @@ describe('a bucket', () => {
     expect(await buffer(open(1).read('agora-a'))).toHaveLength(10)
     s3.delay = () => new Promise(() => undefined)
     await expect(open(1).list()).rejects.toThrow('cannot be reached (no answer in time)')
+  })
+
+  it('is soon sent a small file again, if it does not answer', async () => {
+    const { s3, store } = await inBucket()
+    const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
+    onTestFinished(() => limits.mockRestore())
+    await put(store, 'changes-1', randomBytes(50_000))
+    expect(limits.mock.calls.flat()).toEqual([4_100, 12_300])
+    expect(s3.objects.has('changes-1')).toBe(true)
+  })
+
+  it('that ends an upload with 200 and an error is asked again', async () => {
+    const { s3, store } = await inBucket()
+    s3.refusal = () => (s3.calls.length === 4 ? [200, 'InternalError'] : undefined)
+    await put(store, 'agora-a', randomBytes(6 * MiB))
+    expect(s3.calls).toEqual(['begin', 'part', 'part', 'complete', 'complete', 'HEAD'])
+  })
+
+  it('that always does so has failed, and keeps no parts', async () => {
+    const { s3, store } = await inBucket()
+    s3.refusal = (call) => (call === 'complete' ? [200, 'InternalError'] : undefined)
+    await expect(put(store, 'agora-a', randomBytes(6 * MiB))).rejects.toThrow('(InternalError)')
+    expect([s3.objects.size, s3.uploads.size]).toEqual([0, 0])
+  })
+
+  it('has the file although the answer to the end of its upload was lost', async () => {
+    const { s3, store } = await inBucket()
+    s3.losesAnswer = true
+    await put(store, 'agora-a', randomBytes(6 * MiB))
+    expect(s3.calls.slice(3)).toEqual(['complete', 'complete', 'HEAD'])
+  })
+
+  it('that has lost an upload has failed', async () => {
+    const { s3, store } = await inBucket()
+    s3.refusal = (call) => (call === 'complete' ? [404, 'NoSuchUpload'] : undefined)
+    await expect(put(store, 'agora-a', randomBytes(6 * MiB))).rejects.toThrow('after its upload')
+  })
+
+  it('names the right that the keys lack to end an upload that they see', async () => {
+    const { s3, store, leaveUnfinished } = await inBucket()
+    leaveUnfinished('agora-a')
+    s3.refusal = (call) => (call === 'abort' ? [403, 'AccessDenied'] : undefined)
+    await expect(store.removeUnfinished(() => true)).rejects.toThrow('s3:AbortMultipartUpload')
+    s3.refusal = () => [403, 'AccessDenied']
+    await expect(store.removeUnfinished(() => true)).resolves.toBeUndefined()
   })
 
   it('whose checksum is of another kind is read back', async () => {

@@ -1,14 +1,22 @@
-/** A bucket in memory that can misbehave. test/system/faults/automatic-backups.test.ts has a real one. */
+/**
+ * A bucket in memory that can misbehave, and is as strict as S3 and Ceph together. It has no versions.
+ * test/system/faults/object-stores.test.ts has real ones.
+ */
 import { createHash } from 'node:crypto'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { buffer } from 'node:stream/consumers'
 import { onTestFinished } from 'vitest'
 import type { BucketConfig } from '../../../../platform/object-store/s3-client.ts'
+import { unsignedAmong } from '../../../../platform/object-store/store.fixture.ts'
 import { listenLocally } from '../../../../platform/testing/listen.ts'
 
 type Call =
   | 'list'
   | 'uploads'
+  | 'versions'
+  | 'versioning'
+  | 'lifecycle'
+  | 'object-lock'
   | 'begin'
   | 'part'
   | 'complete'
@@ -23,11 +31,14 @@ export type FakeS3 = {
   readonly objects: Map<string, { bytes: Buffer; etag: string }>
   /** The parts of unfinished uploads, by key. */
   readonly uploads: Map<string, Buffer[]>
+  readonly uploadsBegunAt: Date
   readonly calls: Call[]
   /** The status and the code with which a call is refused. */
   refusal: (call: Call) => readonly [number, string] | undefined
   /** A call is answered when this resolves. */
   delay: (call: Call) => Promise<unknown>
+  /** Whether the connection breaks after an upload is complete. */
+  losesAnswer: boolean
   /** Called when an object is complete. */
   onStored: (object: { bytes: Buffer; etag: string }) => void
 }
@@ -42,9 +53,11 @@ export async function startFakeS3(): Promise<FakeS3> {
     config: { url, region: 'here', accessKey: 'me', secretKey: 'made-up' },
     objects: new Map(),
     uploads: new Map(),
+    uploadsBegunAt: new Date(),
     calls: [],
     refusal: () => undefined,
     delay: async () => undefined,
+    losesAnswer: false,
     onStored: () => undefined,
   }
   return s3
@@ -52,6 +65,10 @@ export async function startFakeS3(): Promise<FakeS3> {
 
 function callOf(method: string, query: URLSearchParams): Call {
   if (query.has('list-type')) return 'list'
+  const setting = (['versions', 'versioning', 'lifecycle', 'object-lock'] as const).find((name) =>
+    query.has(name),
+  )
+  if (setting !== undefined) return setting
   if (query.has('uploads')) return method === 'GET' ? 'uploads' : 'begin'
   if (!query.has('uploadId')) return method as Call
   return method === 'PUT' ? 'part' : method === 'POST' ? 'complete' : 'abort'
@@ -72,6 +89,7 @@ async function answer(
     response.end(`<${name}>${content.join('')}</${name}>`)
   s3.calls.push(call)
   await s3.delay(call)
+  if (unsignedAmong(request.headers).length > 0) return refuse(403, 'AccessDenied')
   const refusal = s3.refusal(call)
   if (refusal !== undefined) return refuse(...refusal)
   const parts = s3.uploads.get(key) ?? []
@@ -94,6 +112,12 @@ async function answer(
         ),
       ])
     }
+    case 'versioning':
+      return xml('VersioningConfiguration', [])
+    case 'versions':
+    case 'lifecycle':
+    case 'object-lock':
+      return refuse(501, 'NotImplemented')
     case 'PUT':
       if (request.headers['content-md5'] !== md5(body).toString('base64'))
         return refuse(400, 'BadDigest')
@@ -103,7 +127,8 @@ async function answer(
       return xml(
         'ListMultipartUploadsResult',
         [...s3.uploads.keys()].map(
-          (name) => `<Upload><Key>${name}</Key><UploadId>u</UploadId></Upload>`,
+          (name) =>
+            `<Upload><Key>${name}</Key><UploadId>u</UploadId><Initiated>${s3.uploadsBegunAt.toISOString()}</Initiated></Upload>`,
         ),
       )
     case 'begin':
@@ -115,11 +140,13 @@ async function answer(
       parts[Number(searchParams.get('partNumber')) - 1] = body
       return response.setHeader('etag', `"${md5(body).toString('hex')}"`).end()
     case 'complete': {
+      if (!s3.uploads.has(key)) return refuse(404, 'NoSuchUpload')
       const etag = `${md5(Buffer.concat(parts.map(md5))).toString('hex')}-${parts.length}`
       const stored = { bytes: Buffer.concat(parts), etag }
       s3.objects.set(key, stored)
       s3.uploads.delete(key)
       s3.onStored(stored)
+      if (s3.losesAnswer) return response.destroy()
       return xml('CompleteMultipartUploadResult', [`<ETag>${stored.etag}</ETag>`])
     }
     case 'abort':
