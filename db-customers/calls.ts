@@ -10,6 +10,7 @@ import { cartCalls } from './carts/calls.ts'
 import { savedCartQueries } from './carts/saved.ts'
 import { workClaimCalls } from './claims.ts'
 import { deletionCalls } from './deletion/calls.ts'
+import { lostPaymentCalls } from './lost-payments/calls.ts'
 import { linkCalls } from './mail/links.ts'
 import { recoveryCalls } from './mail/recovery.ts'
 import { resetCalls } from './mail/resets.ts'
@@ -58,6 +59,7 @@ export const customersCalls = {
   ...queueCalls,
   ...refundCalls,
   ...refundQueries,
+  ...lostPaymentCalls,
   ...workClaimCalls,
   ...deletionCalls,
   ...linkCalls,

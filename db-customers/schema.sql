@@ -324,6 +324,23 @@ CREATE TABLE IF NOT EXISTS state.legal_pages (
   text  text COLLATE "C" NOT NULL
 );
 
+-- lost-payments/tables.ts explains it.
+CREATE TABLE IF NOT EXISTS state.lost_payments (
+  id            text   COLLATE "C" PRIMARY KEY,
+  kind          text   COLLATE "C" NOT NULL,
+  purchase_id   text   COLLATE "C" NOT NULL,
+  checkout_id   text   COLLATE "C" NOT NULL,
+  refund_id     text   COLLATE "C" NOT NULL,
+  amount        bigint NOT NULL,
+  amount_left   bigint NOT NULL,
+  charged_at_ms bigint NOT NULL,
+  found_at_ms   bigint NOT NULL,
+  booked        jsonb  NOT NULL,
+  state         text   COLLATE "C" NOT NULL,
+  credits       jsonb  NOT NULL
+);
+CREATE INDEX IF NOT EXISTS lost_payments_by_purchase ON state.lost_payments (purchase_id);
+
 -- office/tables.ts explains this table and the rest.
 CREATE TABLE IF NOT EXISTS state.operators (
   username_key  text   COLLATE "C" PRIMARY KEY,

@@ -1,8 +1,10 @@
 /** The operators' commands: settings, their own accounts, standings, and all reports of an item. */
 import { expect } from 'vitest'
 import { CATEGORY_MAX } from '../../../../common/ids.ts'
+import { AMOUNT_MAX, QUANTITY_MAX } from '../../../../common/money.ts'
 import { settingLimits } from '../../../../common/office/settings.ts'
 import { REASON_LENGTH_MAX } from '../../../../common/office/standing.ts'
+import { CART_LINES_MAX } from '../../../../db-customers/fields.ts'
 import { operatorSessions } from '../../../../db-customers/office/tables.ts'
 import { itemReports } from '../../../../db-customers/reports/tables.ts'
 import { bytes, letters, text, times } from '../values.ts'
@@ -37,6 +39,7 @@ export const officeStory = story({
     ...['createOperatorSession', 'endOperatorSession', 'setStanding', 'noteStandingTold'],
     ...['addOperatorTotp', 'useOperatorCode', 'removeOperatorTotp'],
     ...['reportItem', 'closeItemReports', 'requireSetup', 'changeFrontPage'],
+    ...['recordLostPayment', 'advanceLostPayment'],
   ] as const,
   async run(group) {
     const names = times(CATEGORY_MAX + 1, (n) => ({
@@ -95,6 +98,19 @@ export const officeStory = story({
     const seller = { role: 'SELLER', id: 1 }
     await group.check('small', 'setStanding', { account: seller, decision: 'suspend', reason })
     await group.check('small', 'noteStandingTold', { sellerId: 1, revision: group.nowMs })
+
+    const [id, amount, sender] = [letters(255), AMOUNT_MAX, `${letters(32)}/1`]
+    const units = { itemId: '99-1', quantity: QUANTITY_MAX }
+    const booked = {
+      lines: times(CART_LINES_MAX, () => ({ ...units, sender, price: amount })),
+      postage: times(CART_LINES_MAX, () => ({ sender, amount })),
+    }
+    const lost = { id, kind: 'payment', purchaseId: letters(64), checkoutId: id, refundId: id }
+    await group.check('small', 'recordLostPayment', { ...lost, amount, amountLeft: amount, booked })
+    const credits = times(2 * CART_LINES_MAX, (sellerId) => {
+      return { sellerId, goods: amount, postage: amount, lines: sellerId % 2 ? [units] : [] }
+    })
+    await group.check('small', 'advanceLostPayment', { id, from: 'open', to: 'keeping', credits })
 
     const item = { itemId: '99-1' }
     await group.check('small', 'reportItem', { ...(await logIn(group)), ...item, reason })
