@@ -50,6 +50,7 @@ import { countingCalls } from './refunds/count.ts'
 import { disputeCalls } from './refunds/disputes.ts'
 import { returnCalls } from './refunds/returns.ts'
 import { reservationCalls } from './reservations/calls.ts'
+import { lostCreditCalls } from './reservations/lost-credits.ts'
 import type { Routes, Unrouted } from './route.ts'
 import { saleQueries } from './sales/queries.ts'
 import { rankingQueries } from './sales/rankings.ts'
@@ -78,6 +79,7 @@ export const productsCalls = {
   ...pictureBackupCalls,
   ...searchCalls,
   ...reservationCalls,
+  ...lostCreditCalls,
   ...saleQueries,
   ...rankingQueries,
   ...shippingCalls,

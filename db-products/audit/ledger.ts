@@ -24,9 +24,16 @@ export const entries: View = {
   },
 }
 
-const bookedSums = audited.booked.map(
-  (name) => `coalesce(sum((booked ->> '${name}')::bigint), 0) AS ${name}`,
+/** That of lost payments which were kept. They have no order. */
+const commissionWithoutOrder = sumOf(
+  "(change ->> 'commission')::bigint",
+  'state.ledger WHERE seller_id = asked.key AND order_id IS NULL',
 )
+
+const bookedSums = audited.booked.map((name) => {
+  const others = name === 'commission' ? ` + ${commissionWithoutOrder}` : ''
+  return `coalesce(sum((booked ->> '${name}')::bigint), 0)${others} AS ${name}`
+})
 
 const payoutsThatAre = (state: string): string =>
   sumOf('amount', `state.payouts WHERE seller_id = asked.key AND state = '${state}'`)

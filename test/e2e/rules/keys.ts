@@ -16,9 +16,11 @@ const ofOperator = {
     recordFailedOperatorLogin createOperatorSession checkOperatorSession endOperatorSession
     getOverview findAccounts getManagedAccount setStanding noteStandingTold beginAction endAction
     listActions resendMail recoverAccount addOperatorTotp useOperatorCode removeOperatorTotp
-    requireSetup changeFrontPage listLookAlikes`.split(/\s+/),
+    requireSetup changeFrontPage listLookAlikes recordLostPayment advanceLostPayment
+    listLostPayments countLostPayments`.split(/\s+/),
   products: `setItemHidden setSellerStanding getManagedItem listManagedItems getManagedOrder
     listManagedOrders bookSale listBalances getLedgerSums setCommission adjustBalance advanceRun
+    creditLostPayment
     listRuns listPayouts markPayout enterPayout unlockPayouts recordPartnerPayment
     listPartnerPayments releaseBankAccount noteFetch replacePicture openPictureGeneration
     copyPictures movePictures checkPictures prunePictures forgetPictures setSetupRule goLive

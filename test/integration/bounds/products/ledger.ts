@@ -8,7 +8,7 @@ import { balances, payouts } from '../../../../db-products/ledger/tables.ts'
 import { payees } from '../../../../db-products/sellers/tables.ts'
 import { checkToTheEnd } from '../shared.ts'
 import { letters, newId, text, times } from '../values.ts'
-import { sellerId, story } from './goods.ts'
+import { addDetails, idOf, LINES, newItem, sellerId, story } from './goods.ts'
 
 export const legal = () => ({
   name: text(legalLimits.name),
@@ -22,7 +22,7 @@ export const ledgerStory = story({
   commands: [
     ...['setBankAccount', 'setLegalDetails', 'setCommission', 'adjustBalance', 'advanceRun'],
     ...['markPayout', 'enterPayout', 'unlockPayouts', 'recordPartnerPayment'],
-    ...['releaseBankAccount', 'noteFetch'],
+    ...['releaseBankAccount', 'noteFetch', 'creditLostPayment'],
   ] as const,
   async run(group) {
     const [note, amount] = [text(NOTE_LENGTH_MAX), AMOUNT_MAX]
@@ -36,6 +36,11 @@ export const ledgerStory = story({
     await group.check('small', 'setLegalDetails', { sellerId, legal: legal() })
     await group.check('small', 'setCommission', { sellerId, commissionPpm: 1 })
     await group.check('small', 'adjustBalance', { sellerId, amount, note })
+    await group.prepare('createItems', { sellerId, items: times(LINES, newItem) })
+    await addDetails(group)
+    const lines = times(LINES, (serial) => ({ itemId: idOf(serial), quantity: 1 }))
+    const kept = { paymentId: letters(255), purchaseId: newId(), mode: 'test', goods: 1, lines }
+    await group.check('large', 'creditLostPayment', { sellerId, ...kept })
     for (const table of [payees, balances]) {
       await group.copyRow(table, 600, { seller_id: 'seller_id + n' })
     }
