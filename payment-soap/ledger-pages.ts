@@ -13,6 +13,8 @@ export type AuditedPayment = {
   readonly amount: number
   /** Null if the card was never used. */
   readonly currency: string | null
+  /** Only the mock tells it, and not that of 0.5.0. */
+  readonly chargedAtMs?: number | undefined
   /** Only those that were approved. */
   readonly refunds: readonly { readonly reference: string; readonly amount: number }[]
 }
@@ -23,6 +25,7 @@ export function auditedPayment(payment: Payment): AuditedPayment {
     status: statusOf(payment),
     amount: amountOf(payment),
     currency: payment.charge?.currency ?? null,
+    chargedAtMs: payment.charge?.atMs,
     refunds: approved.map(({ refundReference, amount }) => ({
       reference: refundReference,
       amount,

@@ -12,6 +12,7 @@ import { type Api, connect, isRefusal, type StripeOptions, unavailable } from '.
 import { type BouncedRefund, bounceEvent, followBounces } from './bounces.ts'
 import { Changes } from './changes.ts'
 import { disputeEvents, followDisputes, type SeenDispute } from './disputes.ts'
+import { marksOfGoods, type NamedGoods } from './goods.ts'
 import { marksOf, Replaced, refuseIfReplaced } from './lineage.ts'
 import { keys } from './metadata.ts'
 import { giveAllBack, refund } from './refunds.ts'
@@ -33,6 +34,8 @@ export type CheckoutRequest = {
   readonly amount: Money
   /** What the page calls the purchase. */
   readonly description: string
+  /** For the operator, in case a restore loses the purchase. */
+  readonly goods?: NamedGoods
   /** Where the buyer goes after paying, and by "back". */
   readonly successUrl: string
   readonly cancelUrl: string
@@ -140,7 +143,7 @@ const life = { minSeconds: 30 * 60, maxSeconds: 24 * 3600, marginSeconds: 5 * 60
 const DESCRIPTION_MAX = 250
 
 function sessionParams(api: Api, request: CheckoutRequest): Stripe.Checkout.SessionCreateParams {
-  const { reference, amount, description, limitSeconds } = request
+  const { reference, amount, description, goods, limitSeconds } = request
   const metadata = {
     [keys.marketplace]: api.settings.marketplace,
     [keys.purchase]: reference,
@@ -169,7 +172,7 @@ function sessionParams(api: Api, request: CheckoutRequest): Stripe.Checkout.Sess
     success_url: request.successUrl,
     cancel_url: request.cancelUrl,
     client_reference_id: reference,
-    metadata,
+    metadata: { ...metadata, ...(goods && marksOfGoods(goods)) },
   }
 }
 

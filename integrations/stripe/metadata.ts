@@ -15,6 +15,8 @@ export const keys = {
   /** On both: see lineage.ts. A restore also writes them on the newest PaymentIntent. */
   founded: 'agora_founded',
   restored: 'agora_restored',
+  /** On a Checkout Session: what it is for, in pieces (goods.ts). */
+  goods: (place: number): string => `agora_goods_${place}`,
   /** On a PaymentIntent that was voided after its capture: `refunded` or `disputed`. */
   voided: 'agora_voided',
   /** On a Refund: the id of our refund, or VOID_REFERENCE. */

@@ -4,20 +4,14 @@ import type { AuditedPayment } from '../../payment-soap/ledger-pages.ts'
 import { fromStripe } from './amounts.ts'
 import { type Api, connect, pageAfter, type StripeOptions } from './api.ts'
 import { type BouncedRefund, findBounce } from './bounces.ts'
+import { type PaymentDetails, readDetails } from './details.ts'
 import { listDisputes, type SeenDispute } from './disputes.ts'
 import { isOfOthers, isSurelyOurs, refuseIfReplaced, takeOver } from './lineage.ts'
 import { purchaseOf, VOID_REFERENCE } from './metadata.ts'
 import { ProblemWatch } from './problem-watch.ts'
 import { dismiss, findProblems, payAgain, type StripeProblem } from './problems.ts'
-import { ownAmounts, refundsOf } from './refunds.ts'
-import {
-  type Checkout,
-  expanded,
-  intentOf,
-  readSession,
-  resultOf,
-  type Session,
-} from './sessions.ts'
+import { allRefundsOf, ownAmounts, withRefunds } from './refunds.ts'
+import { type Checkout, intentOf, readSession, resultOf, type Session } from './sessions.ts'
 
 export type ListedPayment = Checkout & {
   /** It may still be paid. */
@@ -40,6 +34,8 @@ export type StripeRecords = {
    * they are pending or have failed.
    */
   payment(checkout: Checkout, deadline?: Deadline): Promise<AuditedPayment | null>
+  /** Of a payment that was captured. It usually takes one request. */
+  details(checkout: Checkout, deadline?: Deadline): Promise<PaymentDetails>
   /** Our checkouts, newest first. A purchase may have several, of which it has recorded one. */
   page(after?: string, deadline?: Deadline): Promise<PaymentPage>
   /** It takes a request for each 100 refunds of the whole account since that time. */
@@ -64,7 +60,6 @@ export type StripeRecords = {
 
 /** Stripe's rate limits are per second. */
 const pausesMs = [250, 1000, 2000, 4000]
-const withRefunds = 'payment_intent.latest_charge.refunds'
 
 export function openStripeRecords(options: StripeOptions): StripeRecords {
   const connection = connect(options, pausesMs)
@@ -74,6 +69,7 @@ export function openStripeRecords(options: StripeOptions): StripeRecords {
       const api = until(deadline)
       return await audited(api, await readSession(api, checkout, withRefunds))
     },
+    details: (checkout, deadline) => readDetails(until(deadline), checkout),
     page: async (after, deadline) => await readPage(await withLineage(deadline), after),
     problems: async (from, deadline) =>
       await findProblems(await withLineage(deadline), from?.sinceUnixMs),
@@ -115,10 +111,7 @@ async function audited(api: Api, session: Session | undefined): Promise<AuditedP
   if (charged === undefined || intent === undefined) {
     return { status, amount: 0, currency: null, refunds: [] }
   }
-  // A charge has only its latest refunds.
-  const latest = expanded(intent.latest_charge)?.refunds
-  const all = latest && !latest.has_more ? latest.data : await refundsOf(api, intent.id)
-  const refunds = [...ownAmounts(all)]
+  const refunds = [...ownAmounts(await allRefundsOf(api, intent))]
     .filter(([reference]) => reference !== VOID_REFERENCE)
     .map(([reference, amount]) => ({
       reference,

@@ -34,13 +34,26 @@ export async function refundsOf(api: Api, intentId: string): Promise<Stripe.Refu
   return refunds
 }
 
+/** To expand in a session, for allRefundsOf(). */
+export const withRefunds = 'payment_intent.latest_charge.refunds'
+
+/** Newest first. A charge has only its latest refunds, so this may take a request. */
+export async function allRefundsOf(
+  api: Api,
+  intent: Stripe.PaymentIntent,
+): Promise<Stripe.Refund[]> {
+  const latest = expanded(intent.latest_charge)?.refunds
+  return latest && !latest.has_more ? latest.data : await refundsOf(api, intent.id)
+}
+
 /** What Agora counts as given back, by reference. One that has failed is still owed. */
 export function ownAmounts(refunds: readonly Stripe.Refund[]): Map<string, number> {
   const byReference = [...groupBy(refunds.toReversed(), referenceOf)]
   return new Map(byReference.map(([reference, [first]]) => [reference, first.amount]))
 }
 
-function leftOf(intent: Stripe.PaymentIntent, refunds: readonly Stripe.Refund[]): number {
+/** In Stripe's units. */
+export function leftOf(intent: Stripe.PaymentIntent, refunds: readonly Stripe.Refund[]): number {
   const foreign = refunds.filter((one) => referenceOf(one) === undefined && !hasFailed(one))
   const gone = [...ownAmounts(refunds).values(), ...foreign.map(({ amount }) => amount)]
   return gone.reduce((left, amount) => left - amount, intent.amount_received)

@@ -11,13 +11,14 @@ export type Session = Some<
   | 'amount_total'
   | 'cancel_url'
   | 'client_reference_id'
+  | 'collected_information'
   | 'expires_at'
   | 'payment_intent'
   | 'payment_status'
   | 'status'
   | 'success_url'
   | 'url'
->
+> & { customer_details: Pick<Stripe.Checkout.Session.CustomerDetails, 'email' | 'name'> | null }
 
 export type Intent = Some<
   Stripe.PaymentIntent,

@@ -29,6 +29,9 @@ export type PaymentsOptions = {
   readonly emit: (type: Stripe.Event.Type, object: StripeObject) => void
 }
 
+/** Stripe's page asks every buyer for these. */
+export const cardholder = { name: 'Card Holder', email: 'holder@example.com' }
+
 const idLetters = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789']
 
 export class Payments {
@@ -105,6 +108,8 @@ export class Payments {
       amount_total: total,
       cancel_url: params.cancel_url ?? null,
       client_reference_id: params.client_reference_id ?? null,
+      collected_information: null,
+      customer_details: null,
       expires_at,
       metadata: withMetadata(null, params.metadata),
       payment_intent: null,
@@ -144,6 +149,7 @@ export class Payments {
     intent.status = 'requires_capture'
     intent.amount_capturable = intent.amount
     session.status = 'complete'
+    session.customer_details = { ...cardholder }
     session.url = null
     if (params.payment_intent_data?.capture_method !== 'manual') this.capture(payment)
     else this.#options.emit('payment_intent.amount_capturable_updated', intent)

@@ -129,6 +129,10 @@ const routes: Readonly<Record<string, Route>> = {
   'POST /v1/checkout/sessions': route(newSession, (payments, params) => payments.open(params)),
   'GET /v1/checkout/sessions': list('checkout.session'),
   'GET /v1/checkout/sessions/:id': retrieve('checkout.session'),
+  'GET /v1/checkout/sessions/:id/line_items': route(plain, (payments, _, id) => {
+    const lines = payments.find('checkout.session', id).payment.params.line_items ?? []
+    return pageOf(lines.map((line) => ({ id, description: line.price_data?.product_data?.name })))
+  }),
   'POST /v1/checkout/sessions/:id/expire': route(plain, (payments, _, id) =>
     payments.expire(payments.find('checkout.session', id).payment),
   ),

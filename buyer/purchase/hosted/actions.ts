@@ -9,6 +9,8 @@ import { assert } from '../../../common/assert.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError, isRetryable } from '../../../common/errors.ts'
 import { type Money, unitsIn } from '../../../common/money.ts'
+import { senderOf } from '../../../common/orders/shipping.ts'
+import type { NamedGoods } from '../../../integrations/stripe/goods.ts'
 import { abandon, abandonAfter, type Context, watched } from '../action.ts'
 import { refused, releaseAfter } from '../pay.ts'
 import type { Purchase, PurchaseFailure, Step } from '../ports.ts'
@@ -27,7 +29,8 @@ export async function openPage(purchase: Purchase, context: Context): Promise<St
 
   const { returnUrl, limitSeconds } = checkout
   const urls = { successUrl: `${returnUrl}?${PAID_PARAMETER}`, cancelUrl: returnUrl }
-  const request = { reference, amount, description: describe(purchase), limitSeconds, ...urls }
+  const about = { description: describe(purchase), goods: goodsOf(purchase) }
+  const request = { reference, amount, ...about, limitSeconds, ...urls }
   const atUnixMs = Math.min(ports.clock.nowMs() + OPEN_PAGE_WITHIN_MS, deadline.atUnixMs)
   try {
     const hosted = hostedIn(ports)
@@ -60,6 +63,15 @@ function describe({ lines }: Purchase): string {
   const [first] = lines
   if (lines.length > 1 || first?.reserved === undefined) return `${unitsIn(lines)} items`
   return `${first.quantity} × ${first.reserved.name}`
+}
+
+function goodsOf({ lines, postage }: Purchase): NamedGoods {
+  const sold = lines.flatMap(({ itemId, quantity, reserved }) => {
+    if (reserved === undefined) return []
+    const { sellerId, soldBy, price, name } = reserved
+    return { itemId, sender: senderOf(sellerId, soldBy), quantity, price: price.amount, name }
+  })
+  return { lines: sold, postage }
 }
 
 function refundableParts({ lines, postage, total: { currency } }: Purchase): Money[] {
