@@ -1,5 +1,6 @@
 /** The variables of the office. */
 import type { BuyerConfig } from '../buyer/config.ts'
+import type { ProvidersConfig } from '../buyer/purchase/connect.ts'
 import type { HostPort } from '../common/host-port.ts'
 import type { HomeConfig } from '../integrations/consortium/http.ts'
 import type { StripeConfig } from '../integrations/stripe/config.ts'
@@ -12,6 +13,7 @@ export type OfficeConfig = ReturnType<typeof officeConfig> &
   ShopConfig &
   HomeConfig &
   StripeConfig &
+  ProvidersConfig &
   Pick<BuyerConfig, 'buyerServers'> &
   Pick<SellerConfig, 'sellerServers'>
 

@@ -17,7 +17,13 @@ import type { OrderReceiptBody } from '../../roles/api/receipts.ts'
 import type * as bodies from './bodies.ts'
 import { officeCalls, slow } from './calls.ts'
 import type * as marketplace from './marketplace-bodies.ts'
-import { balanceMethods, payoutMethods, providerMethods, runMethods } from './money/client.ts'
+import {
+  balanceMethods,
+  lostPaymentMethods,
+  payoutMethods,
+  providerMethods,
+  runMethods,
+} from './money/client.ts'
 import type { PartnerPaymentRequest } from './money/requests.ts'
 import type * as accounts from './operations/accounts.ts'
 import type * as items from './operations/items.ts'
@@ -56,6 +62,7 @@ export function createOfficeClient(options: ClientOptions) {
     ...runMethods(api),
     ...payoutMethods(api),
     ...providerMethods(api),
+    ...lostPaymentMethods(api),
     /** `next` comes from the page before. */
     nextPage: <Entry>(next: string): Promise<PageBody<Entry>> => api.get(next),
     /** Closes idle connections. */

@@ -55,6 +55,8 @@ export const overview = z.object({
     openPayouts: fromZero,
     interruptedRuns: fromZero,
     payoutsLocked: z.boolean().meta({ description: 'Since a restore.' }),
+    lostPayments: fromZero.meta({ description: 'A restore has lost their records.' }),
+    lostAmount: money.meta({ description: 'Their sum.' }),
     paymentProblems: fromZero.nullable().meta({
       description: 'At Stripe, up to 15 minutes ago. Null: it has not answered.',
     }),

@@ -33,6 +33,7 @@ import { addOverviewRoutes } from './marketplace.ts'
 import { addBalanceRoutes } from './money/balances.ts'
 import { addLockRoutes } from './money/lock.ts'
 import { addPayoutRoutes } from './money/payouts.ts'
+import { addLostPaymentRoutes } from './money/lost-payments.ts'
 import { addProblemRoutes } from './money/problems.ts'
 import { addOperatorRoutes } from './operators.ts'
 import { addPartnerRoutes, type OwnPlace } from './partners.ts'
@@ -161,6 +162,7 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
     addPayoutRoutes(routes)
     addLockRoutes(routes)
     addProblemRoutes(routes)
+    addLostPaymentRoutes(routes)
     addSettingsRoutes(routes)
     addPartnerRoutes(routes, options)
     api.serveDocs()

@@ -1,7 +1,9 @@
 /** What the office's views and actions work with: the groups, and who is asking. */
 import { randomUUID } from 'node:crypto'
 import type { ZodType } from 'zod'
+import { connectProviders } from '../../buyer/purchase/connect.ts'
 import { lineageIn } from '../../buyer/purchase/lineage.ts'
+import type { Providers } from '../../buyer/purchase/ports.ts'
 import { type Deadline, remainingMs, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError, errorTable, type FieldProblem } from '../../common/errors.ts'
 import { openHome } from '../../integrations/consortium/http.ts'
@@ -32,6 +34,8 @@ export type Office = {
   readonly productGroups: readonly ProductGroup[]
   /** Undefined without a key for Stripe. */
   readonly stripe: StripeRecords | undefined
+  /** For lost payments. All other money is moved by the buyer servers. */
+  readonly providers: Providers
   passwords(): Promise<Passwords>
   /** With the partners of this moment. */
   home(deadline?: Deadline): Promise<Home>
@@ -48,7 +52,7 @@ export type OfficeCall = {
   withDeadline(): { readonly deadline: Deadline }
 }
 
-const STRIPE_TIMEOUT_MS = 8_000
+const PROVIDER_TIMEOUT_MS = 8_000
 
 export function openOffice(config: OfficeConfig, logger: Logger): Office {
   const opened: { close(): void }[] = []
@@ -73,7 +77,10 @@ export function openOffice(config: OfficeConfig, logger: Logger): Office {
   const readLineage: ReadLineage = (deadline) => lineageIn(customers())(deadline)
   const stripe =
     settings &&
-    lazy(() => openStripeRecords({ ...settings, timeoutMs: STRIPE_TIMEOUT_MS, readLineage }))
+    lazy(() => openStripeRecords({ ...settings, timeoutMs: PROVIDER_TIMEOUT_MS, readLineage }))
+  const providers = lazy(() =>
+    connectProviders(config, { timeoutMs: PROVIDER_TIMEOUT_MS, readLineage }),
+  )
   let passwords: Promise<Passwords> | undefined
   return {
     config,
@@ -89,6 +96,9 @@ export function openOffice(config: OfficeConfig, logger: Logger): Office {
     },
     get stripe() {
       return stripe?.()
+    },
+    get providers() {
+      return providers()
     },
     passwords() {
       passwords ??= createPasswords(config.argon2)

@@ -3,6 +3,7 @@
  * appeal was closed and another opened. Nothing here says who has bought, or quotes a buyer.
  */
 import { AppError } from '../../common/errors.ts'
+import { isWaitingState, lostTotalText } from '../../common/lost-payments.ts'
 import { formatMoney } from '../../common/money.ts'
 import { type OrderTrouble, patienceMs } from '../../common/orders/orders.ts'
 import { pagesOf } from '../../common/pages.ts'
@@ -13,6 +14,8 @@ import { isolated } from '../../integrations/mail/letters/content.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { readLookAlikes } from './look-alikes.ts'
 import { isStuck, readDueMails } from './mails.ts'
+import { followAll } from './money/lost/provider.ts'
+import { countLost, readLostPage } from './money/lost/records.ts'
 import { listPaymentProblems } from './money/problems.ts'
 import { moneyAt, readSums } from './money/sums.ts'
 import { type OfficeCall, Parts } from './office.ts'
@@ -28,6 +31,7 @@ export type WaitingKind =
   | 'refund'
   | 'dispute'
   | 'stripe'
+  | 'lost'
   | 'payouts'
   | 'run'
   | 'partner'
@@ -39,6 +43,8 @@ export type Waiting = {
   /** Among those of its kind. It stays the same for as long as the thing waits. */
   readonly key: string
   readonly text: string
+  /** About all of its kind. */
+  readonly summary?: string
 }
 
 export type WaitingList = {
@@ -71,6 +77,7 @@ const sources: readonly Source[] = [
   { kinds: ['late'], read: ordersWith('late', lateOf) },
   { kinds: ['refund'], read: ordersWith('refund', debtOf) },
   { kinds: ['dispute'], read: ordersWith('dispute', lostDisputesOf) },
+  { kinds: ['lost'], read: readLostPayments },
   { kinds: ['run'], read: readRuns },
   { kinds: ['partner'], read: readPartners },
   { kinds: ['mail'], read: readStuckMails },
@@ -219,6 +226,19 @@ function lostDisputesOf({ id, disputes }: Order__Output, call: OfficeCall): Wait
   )
 }
 
+async function readLostPayments(call: OfficeCall): Promise<Reading> {
+  const { count, amount } = await countLost(call)
+  if (count === 0) return { things: [] }
+  const total = { count, amount: moneyAt(call)(amount) }
+  const summary = `${lostTotalText(total, call.office.config.currencyDecimals)}.`
+  const pages = await firstPages(({ cursor }) => readLostPage(call, { cursor }))
+  const things = pages
+    .flatMap(({ payments }) => payments)
+    .filter(({ state }) => isWaitingState(state))
+    .map(({ id, amountLeft }) => thing('lost', id, `${id}: ${amountText(call, amountLeft)}`))
+  return { things: things.map((one) => ({ ...one, summary })) }
+}
+
 async function readRuns({ office: { products }, withDeadline }: OfficeCall): Promise<Reading> {
   const [{ runs }, { payouts }] = await Promise.all([
     products.listRuns({ context: {}, limit: NEWEST_RUNS }, withDeadline()),
@@ -272,6 +292,9 @@ async function readGivenUpMails({ office, withDeadline }: OfficeCall): Promise<R
 
 async function readStripe(call: OfficeCall): Promise<Reading> {
   const { items, refundsMissing = false } = await listPaymentProblems(call)
+  // A refund or a dispute at Stripe ends the wait of a lost payment.
+  const hasProblem = new Set(items.map(({ purchaseId }) => purchaseId))
+  if (call.office.stripe) await followAll(call, (lost) => hasProblem.has(lost.purchaseId))
   const things = items.map(({ id, kind, amount, dueAt }) => {
     const sum = formatMoney(amount, call.office.config.currencyDecimals)
     const due = dueAt === null ? '' : `, to answer by ${dueAt.slice(0, 10)}`

@@ -47,6 +47,7 @@ const pages = pagesOf('office', [
         countOf(
           'reviews',
           'paymentProblems',
+          'lostPayments',
           'claims',
           'lateOrders',
           'failedRefunds',

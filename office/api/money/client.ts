@@ -7,10 +7,12 @@ import { wholeStatement } from '../../../seller/api/statement.ts'
 import { officeCalls, slow } from '../calls.ts'
 import type * as balances from '../operations/balances.ts'
 import type * as lock from '../operations/lock.ts'
+import type * as lostPayments from '../operations/lost-payments.ts'
 import type * as payouts from '../operations/payouts.ts'
 import type * as problems from '../operations/problems.ts'
 import type { CursorQuery } from '../requests.ts'
 import type * as bodies from './bodies.ts'
+import type * as lost from './lost-payments.ts'
 import type * as requests from './requests.ts'
 
 export function balanceMethods(api: ApiClient) {
@@ -138,5 +140,22 @@ export function providerMethods(api: ApiClient) {
         body,
         ...options,
       }),
+  }
+}
+
+/** Each decision can be repeated, with any idempotency key. */
+export function lostPaymentMethods(api: ApiClient) {
+  const { call } = officeCalls<typeof lostPayments>(api)
+  type Decision = Promise<lost.LostDecisionBody>
+  return {
+    /** Those that wait for a decision, with what their providers know. */
+    listLostPayments: (query?: CursorQuery): Promise<PageBody<lost.LostPaymentBody>> =>
+      call('GET /v1/lost-payments', { ...slow, query }),
+    refundLostPayment: (id: string, body?: lost.LostRefundRequest): Decision =>
+      call('POST /v1/lost-payments/{id}/refund', { ...slow, params: { id }, body }),
+    keepLostPayment: (id: string, body?: lost.LostKeepingRequest): Decision =>
+      call('POST /v1/lost-payments/{id}/keep', { ...slow, params: { id }, body }),
+    writeOffLostRefund: (id: string, body?: { readonly note?: string }): Decision =>
+      call('POST /v1/lost-payments/{id}/write-off', { params: { id }, body }),
   }
 }

@@ -1,10 +1,11 @@
 /** Refunds and disputes at Stripe that need the operator. Only Stripe has them, so it is asked. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { modeOfKey } from '../../../buyer/purchase/other-mode.ts'
 import { noteBounce, type Remedy as Ending } from '../../../buyer/refunds/bounces.ts'
 import { noteDispute } from '../../../buyer/refunds/disputes.ts'
 import { AppError, messageOf } from '../../../common/errors.ts'
+import type { Mode } from '../../../common/ledger/modes.ts'
 import { DAY_MS } from '../../../common/time.ts'
-import { isTestKey } from '../../../integrations/stripe/config.ts'
 import type { ProblemWatch } from '../../../integrations/stripe/problem-watch.ts'
 import type { StripeProblem } from '../../../integrations/stripe/problems.ts'
 import type { StripeRecords } from '../../../integrations/stripe/records.ts'
@@ -88,6 +89,12 @@ export async function noteDisputes(call: OfficeCall): Promise<void> {
   }
 }
 
+/** Where Stripe's Dashboard shows the object with this id. */
+export function dashboardUrl(mode: Mode, id: string): string {
+  const search = `https://dashboard.stripe.com/${mode === 'test' ? 'test/' : ''}search`
+  return `${search}?${new URLSearchParams({ query: id })}`
+}
+
 const kinds = {
   'refund-pending': 'refund_pending',
   'refund-failed': 'refund_failed',
@@ -116,7 +123,6 @@ async function list(
   await look(watched)
   await awaitRefunds(watched.watch.readRefunds())
   const { problems, isComplete } = watched.watch.seen()
-  const search = `https://dashboard.stripe.com/${isTestKey(settings.secretKey) ? 'test/' : ''}search`
   const items = problems.map(({ id, purchaseId, amount, status, reason, dueAtUnixMs, ...one }) => ({
     id,
     kind: kinds[one.kind],
@@ -126,7 +132,7 @@ async function list(
     detail: reason === undefined ? status : `${status}: ${reason}`,
     dueAt: dueAtUnixMs === undefined ? null : timeOf(dueAtUnixMs),
     advice: one.sentence,
-    url: `${search}?${new URLSearchParams({ query: id })}`,
+    url: dashboardUrl(modeOfKey(settings), id),
   }))
   return { provider, items, ...(!isComplete && { refundsMissing: true }) }
 }

@@ -2,6 +2,7 @@
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import type { OverviewBody } from '../../api/marketplace-bodies.ts'
 import type { OfficeCall, Parts } from '../office.ts'
+import { countLost } from './lost/records.ts'
 import { countProblems } from './problems.ts'
 import { findRuns, runBody } from './runs.ts'
 import { readSums } from './sums.ts'
@@ -14,14 +15,16 @@ const NEWEST_RUNS = 10
 export async function waitingMoney(
   call: OfficeCall,
   parts: Parts,
-): Promise<OfPayouts & Pick<Waiting, 'paymentProblems'>> {
-  const [payouts, paymentProblems] = await Promise.all([
+): Promise<OfPayouts & Pick<Waiting, 'paymentProblems' | 'lostPayments' | 'lostAmount'>> {
+  const [payouts, paymentProblems, lost] = await Promise.all([
     parts.read('Payouts', (part) => waitingPayouts(part)),
     countProblems(call.office),
+    countLost(call),
   ])
   const payable = { amount: 0, currency: call.office.config.currency }
   const none = { openPayouts: 0, interruptedRuns: 0, payoutsLocked: false, payable }
-  return { ...none, ...payouts, paymentProblems }
+  const lostAmount = { ...payable, amount: lost.amount }
+  return { ...none, ...payouts, paymentProblems, lostPayments: lost.count, lostAmount }
 }
 
 async function waitingPayouts(call: OfficeCall): Promise<OfPayouts> {

@@ -7,6 +7,7 @@ import {
   Clock,
   CreditCard,
   Flag,
+  HandCoins,
   Handshake,
   Lock,
   type LucideIcon,
@@ -35,8 +36,9 @@ const COUNT_MAX = 1_000
 
 const latest = signal<Waiting | undefined>(undefined)
 
-export const countOf = (...kinds: Exclude<keyof Waiting, 'pausedPartners' | 'payable'>[]): number =>
-  kinds.reduce((sum, kind) => sum + Number(latest.value?.[kind] ?? 0), 0)
+export const countOf = (
+  ...kinds: Exclude<keyof Waiting, 'pausedPartners' | 'payable' | 'lostAmount'>[]
+): number => kinds.reduce((sum, kind) => sum + Number(latest.value?.[kind] ?? 0), 0)
 
 /** Keeps the counts up to date for as long as it is rendered. */
 export function WatchWaiting() {
@@ -65,6 +67,14 @@ const tasksOf = (waiting: Waiting): Task[] => [
     hint: 'A restore may have lost some. Enter them.',
     icon: Lock,
     href: '/payouts',
+  },
+  {
+    count: waiting.lostPayments,
+    thing: 'lost payment',
+    rest: waiting.lostPayments > 0 ? `of ${moneyText(waiting.lostAmount)} to decide` : '',
+    hint: 'A restore has lost the purchases. Keep or refund the money.',
+    icon: HandCoins,
+    href: '/sales?show=lost',
   },
   {
     count: waiting.paymentProblems ?? 0,

@@ -1,5 +1,6 @@
 /** The lists of purchases and orders. */
 import { Hourglass, ReceiptText, ShieldCheck, Truck } from 'lucide-preact'
+import { useLocation } from 'preact-iso/router'
 import { patienceMs } from '../../../common/orders/orders.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import type { ManagedOrderBody, ManagedPurchaseBody } from '../../../office/api/bodies.ts'
@@ -11,6 +12,7 @@ import { office, site } from '../office.ts'
 import { countOf } from '../overview/waiting.tsx'
 import { Entry, List, type Tab, Tabbed } from '../parts/layout.tsx'
 import { Party, PurchaseLink, Seller } from '../parts/links.tsx'
+import { LostPayments } from './lost-payments.tsx'
 import { Problems } from './problems.tsx'
 import { limitText, stateOf } from './words.ts'
 
@@ -50,6 +52,7 @@ const purchaseLists = [
 ] as const
 
 export function SalesPage() {
+  const { query } = useLocation()
   const purchases = purchaseLists.map(({ name, text, which, icon, title, hint }) => ({
     name,
     text,
@@ -89,9 +92,17 @@ export function SalesPage() {
     count: countOf(...waitingOrders.map(({ counted }) => counted)),
     content: <WaitingOrders />,
   }
+  const lost = {
+    name: 'lost',
+    text: 'Lost payments',
+    count: countOf('lostPayments'),
+    content: <LostPayments />,
+  }
   const tabs = [
     { name: 'orders', text: 'Orders', content: orders },
     waiting,
+    // Most marketplaces never have one.
+    ...(lost.count > 0 || query.show === lost.name ? [lost] : []),
     ...purchases,
     problems,
   ]

@@ -1,0 +1,88 @@
+/** Works out who gets what of a lost payment that is kept. It is pure. */
+import { groupBy } from '../../../../common/group-by.ts'
+import {
+  costOf,
+  type Credit,
+  creditedIn,
+  type Goods,
+  noGoods,
+} from '../../../../common/lost-payments.ts'
+import { sumOfPostage } from '../../../../common/orders/shipping.ts'
+
+/** `amount` includes `shipping`, on which no commission is due. */
+export type Share = {
+  readonly sellerId: number
+  readonly amount: number
+  readonly shipping: number
+}
+
+type Known = {
+  readonly amountLeft: number
+  /** The sales that have orders, whose sellers have their money already. */
+  readonly booked: Goods
+  /** What the provider says was bought. */
+  readonly goods: Goods | undefined
+}
+
+export type Plan = {
+  /** What no seller has yet. Shares must add up to it. */
+  readonly toCredit: number
+  /** Undefined: only the operator can tell. */
+  readonly shares: readonly Share[] | undefined
+  /** What was bought, and has no order. */
+  readonly unbooked: Goods
+}
+
+export const nothingToCredit: Plan = { toCredit: 0, shares: [], unbooked: noGoods }
+
+/** Undefined for the seller of a partner. */
+export const sellerIdIn = (sender: string): number | undefined =>
+  sender.includes('/') ? undefined : Number(sender)
+
+export function planOf({ amountLeft, booked, goods = noGoods }: Known): Plan {
+  const toCredit = Math.max(0, amountLeft - costOf(booked))
+  if (toCredit === 0) return nothingToCredit
+  const hasNoOrder = ({ sender }: { readonly sender: string }): boolean =>
+    !booked.lines.some((line) => line.sender === sender)
+  const unbooked = {
+    lines: goods.lines.filter(hasNoOrder),
+    postage: goods.postage.filter(hasNoOrder),
+  }
+  const shares = [...groupBy(unbooked.lines, ({ sender }) => sender)].flatMap(([sender, lines]) => {
+    const postage = unbooked.postage.filter((one) => one.sender === sender)
+    const sellerId = sellerIdIn(sender)
+    if (sellerId === undefined) return []
+    return { sellerId, amount: costOf({ lines, postage }), shipping: sumOfPostage(postage) }
+  })
+  // Otherwise a part is a partner's, or was refunded, and nobody knows which.
+  const isWhole = sumOfShares(shares) === toCredit && costOf(unbooked) === toCredit
+  return { toCredit, shares: isWhole ? shares : undefined, unbooked }
+}
+
+const amountsOf = ({ amount, shipping }: Share) => ({ goods: amount - shipping, postage: shipping })
+
+export const sumOfShares = (shares: readonly Share[]): number => creditedIn(shares.map(amountsOf))
+
+/** The units leave the stock of those who sold them, whoever gets the money. */
+export function creditsOf(shares: readonly Share[], { lines }: Goods): Credit[] {
+  const sellers = lines.flatMap(({ sender }) => sellerIdIn(sender) ?? [])
+  return [...new Set([...shares.map(({ sellerId }) => sellerId), ...sellers])].map((sellerId) => {
+    const share = shares.find((one) => one.sellerId === sellerId)
+    const own = lines.filter(({ sender }) => sellerIdIn(sender) === sellerId)
+    return {
+      sellerId,
+      ...(share ? amountsOf(share) : { goods: 0, postage: 0 }),
+      lines: own.map(({ itemId, quantity }) => ({ itemId, quantity })),
+    }
+  })
+}
+
+/** Whether `credits` give each seller the money of these shares, and no more. */
+export function areCreditsOf(shares: readonly Share[], credits: readonly Credit[]): boolean {
+  const isCredited = ({ sellerId, amount, shipping }: Share): boolean =>
+    credits.some(
+      (one) =>
+        one.sellerId === sellerId && one.postage === shipping && one.goods === amount - shipping,
+    )
+  return shares.every(isCredited) && sumOfShares(shares) === creditedIn(credits)
+}
