@@ -3,8 +3,11 @@
  * keeps only the differences.
  */
 import type { Cluster } from '../cluster/cluster.ts'
+import { withDeadline } from '../cluster/office/calls.ts'
 import { replicaGroups } from '../cluster/plan.ts'
 import { modeOfKey } from '../../buyer/purchase/other-mode.ts'
+import type { LostTotal } from '../../common/lost-payments.ts'
+import { countLost, readLost } from '../../office/work/money/lost/records.ts'
 import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
 import type { Difference } from './difference.ts'
 import { ownShareIn, type Terms, unexplainedIn } from './equation.ts'
@@ -12,7 +15,7 @@ import { type AuditOptions, Findings } from './findings.ts'
 import { AuditedGroup } from './group.ts'
 import { type AuditedLedger, openLedger } from './ledger.ts'
 import { statements } from './partners.ts'
-import { openOwnRecords } from './own-records.ts'
+import { openCustomers, openOwnRecords } from './own-records.ts'
 import { AuditedStripe } from './stripe.ts'
 import { subjectsOf } from './subjects.ts'
 
@@ -21,6 +24,8 @@ export type AuditReport = {
   readonly differences: readonly (Difference & { readonly id: string })[]
   /** What an earlier release has overpaid. They are like differences, but nothing is to be done. */
   readonly notes: AuditReport['differences']
+  /** Those that wait for the operator. Each is among the differences. */
+  readonly lostPayments: LostTotal
   /** How many purchases, payments, items and so on were checked. */
   readonly covered: Readonly<Record<string, number>>
   /** The terms of the money equation, in minor units. `unexplained` is 0 without differences. */
@@ -53,12 +58,14 @@ export async function audit(
   const groups = [sources.customers, ...sources.products]
   const findings = new Findings(options)
   const skipped = new Set<string>()
+  let lostPayments: LostTotal
   try {
     findings.add(await ledgerFile(ledger))
     for (const subject of subjectsOf({ ...sources, stripe })) await findings.goThrough(subject)
     if (stripe && !options.stripe) findings.add(await stripe.problems())
     await findings.goThrough(statements(cluster, findings.statements, (one) => skipped.add(one)))
     findings.add(groups.flatMap((group) => group.stoppedAsWrong()))
+    lostPayments = await sources.countLost()
   } finally {
     sources.close()
   }
@@ -77,6 +84,7 @@ export async function audit(
   return {
     differences: [...findings.differences].map(([id, difference]) => ({ id, ...difference })),
     notes: [...findings.notes].map(([id, note]) => ({ id, ...note })),
+    lostPayments,
     covered,
     money: { currency: sources.currency, ...terms, ...sums },
     replicas: Object.fromEntries(groups.map(({ name, copies }) => [name, copies])),
@@ -95,11 +103,19 @@ export function openSources(cluster: Pick<Cluster, 'config'>) {
   const { currency, currencyDecimals: decimals, stripe: settings } = cluster.config
   const records = openOwnRecords(cluster)
   const stripe = records && new AuditedStripe(records)
+  const call = { office: { customers: openCustomers(cluster) }, withDeadline }
+  const lost = {
+    lostOf: (purchaseId: string) => readLost(call, { purchaseId }),
+    async countLost(): Promise<LostTotal> {
+      const { count, amount } = await countLost(call)
+      return { count, amount: { amount, currency } }
+    },
+  }
   const close = (): void => {
-    for (const one of [...groups, ledger, records]) one?.close()
+    for (const one of [...groups, ledger, records, call.office.customers]) one?.close()
   }
   const stripeMode = settings && modeOfKey(settings)
-  return { customers, products, ledger, stripe, stripeMode, currency, decimals, close }
+  return { customers, products, ledger, ...lost, stripe, stripeMode, currency, decimals, close }
 }
 
 async function ledgerFile(ledger: AuditedLedger): Promise<Difference[]> {

@@ -5,10 +5,11 @@
  *
  * Nothing can read a busy marketplace at one moment. So the equation is a sum of *pieces*, each of
  * which holds by itself: one for each purchase, one for each seller, and one for each payment for a
- * statement. No term is a remainder.
+ * statement. No term is a remainder, except what is left of a lost payment that was decided.
  */
 import { HOUSE_SELLER, parsePurchaseId } from '../../common/ids.ts'
 import { allOf, owedIn, type SomeAmounts } from '../../common/ledger/entries.ts'
+import { creditedIn } from '../../common/lost-payments.ts'
 import { postageLeftIn, senderOf, sumOfPostage } from '../../common/orders/shipping.ts'
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import {
@@ -21,6 +22,7 @@ import {
   unitsOf,
   withItemId,
 } from './checks/books.ts'
+import { endedIn, endedPaymentOf } from './checks/lost.ts'
 import { sum } from './difference.ts'
 
 /** What the marketplace itself sells or bears. What it bears is negative. */
@@ -100,6 +102,38 @@ export function isSettled({ purchase, refunds }: PurchaseBooks): boolean {
 
 /** Also for the purchase of a partner's buyer. An order at a portal is paid past Agora. */
 export function termsOfPurchase(books: PurchaseBooks): Terms {
+  const recorded = termsOfRecords(books)
+  if (books.lost === undefined) return recorded
+  return addTerms([recorded, ...termsOfLost(books, recorded)])
+}
+
+/** Sellers have their credits as adjustments, which the payment covers instead of the marketplace. */
+function termsOfLost(books: PurchaseBooks, recorded: Terms): Partial<Terms>[] {
+  const { refunds, otherCheckouts = [] } = books
+  const own = endedPaymentOf(books)
+  return endedIn(books).map((lost) => {
+    const { kind, state, amountLeft, checkoutId } = lost
+    const adjustments = creditedIn(lost.credits)
+    if (lost === own) {
+      // The records lack what has gone back at Stripe itself, by a refund or a lost dispute.
+      const refunded = Math.max(0, recorded.charged - recorded.refunded - amountLeft)
+      return {
+        refunded,
+        adjustments,
+        lostInRestores: unexplainedIn(recorded) - refunded - adjustments,
+      }
+    }
+    if (kind === 'refund') {
+      return refunds.some(({ id }) => id === lost.refundId) ? {} : { lostInRestores: -amountLeft }
+    }
+    const isSecond = state === 'kept' && otherCheckouts.some((one) => one.checkoutId === checkoutId)
+    return isSecond
+      ? { charged: amountLeft, adjustments, lostInRestores: amountLeft - adjustments }
+      : {}
+  })
+}
+
+function termsOfRecords(books: PurchaseBooks): Terms {
   const { id, payment, groups } = books
   if (id.startsWith('order:')) return noTerms
   const trades = groups.flatMap((group) => group.trades)

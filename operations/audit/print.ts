@@ -2,6 +2,7 @@
 import { operatorCluster } from '../cluster/cluster.ts'
 import { withPresentMembers } from '../cluster/groups/present.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
+import { aboutLostPayments } from '../../common/lost-payments.ts'
 import { formatMoney } from '../../common/money.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { progress } from '../../platform/terminal/progress.ts'
@@ -69,7 +70,7 @@ function equationLines(money: AuditReport['money'], decimals: number | undefined
 }
 
 function textOf(report: AuditReport, decimals: number | undefined): string {
-  const { differences, notes, covered, money, replicas, skipped } = report
+  const { differences, notes, lostPayments, covered, money, replicas, skipped } = report
   const things = Object.entries(covered).flatMap(([name, count]) =>
     count > 0 ? counted(count, name) : [],
   )
@@ -93,5 +94,6 @@ function textOf(report: AuditReport, decimals: number | undefined): string {
     `Read ${copies.join(', ')}.`,
     ...skipped.map((sentence) => oneLine(sentence)),
     verdict,
+    ...(lostPayments.count > 0 ? [aboutLostPayments(lostPayments, decimals)] : []),
   ].join('\n')
 }

@@ -52,12 +52,22 @@ export function purchases(sources: Sources): Subject {
         )
         const payment = payments[place] ?? null
         const paid = await paymentOf({ id, ...usual.record, payment }, sources)
-        const unread = { key: id, differences: [], counts: { unread: 1 } }
-        looks.push(paid ? lookAt({ id, ...shared, ...paid, wonDisputes }, versions) : unread)
+        if (paid === undefined) looks.push({ key: id, differences: [], counts: { unread: 1 } })
+        else {
+          const given = { id, ...shared, ...paid, wonDisputes }
+          const look = lookAt(given, versions)
+          const lost = mayHaveLost(look) ? await sources.lostOf(id) : []
+          looks.push(lost.length > 0 ? lookAt({ ...given, lost }, versions) : look)
+        }
       }
       return looks
     },
   }
+}
+
+function mayHaveLost({ key, differences, books }: Look): boolean {
+  const isPaidTwice = books?.otherCheckouts?.some(({ payment }) => payment?.status === 'APPROVED')
+  return parsePurchaseId(key) !== undefined && (differences.length > 0 || isPaidTwice === true)
 }
 
 /** `payment`: what the mock has. Undefined: it may be paid at Stripe, which cannot be read. */

@@ -1,6 +1,7 @@
 /** Where the audit reads, and what a subject tells it. */
 import type { Mode } from '../../common/ledger/modes.ts'
 import { pagesFrom } from '../../common/pages.ts'
+import type { LostPayment } from '../../office/work/money/lost/records.ts'
 import { pageKeysMax } from '../../replication/audit/service.ts'
 import type { PurchaseBooks } from './checks/books.ts'
 import type { Difference } from './difference.ts'
@@ -13,6 +14,7 @@ export type Sources = {
   readonly customers: GroupViews
   readonly products: readonly GroupViews[]
   readonly ledger: Pick<AuditedLedger, 'references' | 'payments'>
+  readonly lostOf: (purchaseId: string) => Promise<readonly LostPayment[]>
   /** Undefined without its key. */
   readonly stripe?: AuditedStripe | undefined
   /** That of the key, which sees only the payments of its own mode. */

@@ -61,6 +61,7 @@ function waitingText({ waiting }: OverviewBody): string {
     ['payouts are locked', Number(waiting.payoutsLocked), 'payouts lock'],
     ['interrupted runs', waiting.interruptedRuns, 'payouts runs'],
     ['open payouts', waiting.openPayouts, 'payouts list --state open'],
+    ['lost payments', waiting.lostPayments, 'lost-payments'],
     ['problems at Stripe', waiting.paymentProblems ?? 0, 'payment-problems'],
     ['purchases that are not paid yet', waiting.unpaid, 'unpaid'],
     ['paused partners', waiting.pausedPartners.length, 'consortium'],

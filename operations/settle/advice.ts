@@ -8,6 +8,7 @@ export const usualAdvice = 'See docs/operating/audit.md.'
 export const portalOrderAdvice =
   'If units are missing, ask the seller to add them, or the business to change its order. Then ' +
   'run ./agora settle. If more was sold than the order says, bill the business for it.'
+const listAdvice = 'See what it was for, and decide: ./agora lost-payments.'
 const repeatAdvice =
   'An order has lost this refund, and the amount does not tell its units. Ask the seller to repeat ' +
   'that cancellation or return before any other of the order. It is then not paid again.'
@@ -37,7 +38,7 @@ function adviceFor({ kind, part = '' }: Difference, books: PurchaseBooks): strin
   const refund = `./agora refund ${id}`
   if (isOfPartner(kind)) return partnerAdvice
   if (kind === 'stripe-checkout') {
-    return `Unless the goods were delivered twice, give that payment back: ./agora settle --void ${part}`
+    return `${listAdvice} To give it back at once: ./agora settle --void ${part}`
   }
   if (kind === 'order-address') {
     return `If the order has left, ask the seller to mark it as shipped. If not: ${refund}`
@@ -45,12 +46,7 @@ function adviceFor({ kind, part = '' }: Difference, books: PurchaseBooks): strin
   if (purchase === null || purchase.state === 'failed') {
     const command = isAnywhere(books, 'confirmed') ? `${refund} --restock` : refund
     const isCharged = payment?.status === 'APPROVED' && leftOf(payment) > 0
-    if (isCharged) {
-      const credit = isAnywhere(books, 'confirmed')
-        ? ''
-        : ' The seller is then credited only by ./agora balances adjust.'
-      return `If the goods were delivered, keep the money.${credit} If they were not: ${command}`
-    }
+    if (isCharged) return `${listAdvice} To give it back at once: ${command}`
     if (!isAnywhere(books, 'confirmed')) return 'The buyer pays nothing, so there is nothing to do.'
     return `No charge is known. If the goods were not delivered, take the sale back: ${command}`
   }
@@ -77,6 +73,8 @@ function adviceFor({ kind, part = '' }: Difference, books: PurchaseBooks): strin
     case 'refunded-postage':
       if (isLateWinId(part)) return lateWinAdvice
       if (parseOrderRefundId(part)) return repeatAdvice
+      if (kind === 'repayment-without-refund')
+        return `The record of a refund is lost. ${listAdvice}`
       return 'The record of a refund is lost. Tell the seller, so that it is not refunded twice.'
     default:
       return usualAdvice

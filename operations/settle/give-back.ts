@@ -1,8 +1,9 @@
 /** `./agora refund` for a purchase that is lost or has failed, but whose payment or sale is there. */
 import { AppError } from '../../common/errors.ts'
+import { lastRefundId } from '../../office/work/money/lost/records.ts'
 import { leftOf, type PurchaseBooks, shown } from '../audit/checks/books.ts'
 import { withDeadline } from '../cluster/office/calls.ts'
-import { countAllAsRefunded, lastRefundId } from './refunds.ts'
+import { countAllAsRefunded } from './refunds.ts'
 import { endHolds, isAnywhere, paymentsIn, type Settling, type Steps } from './steps.ts'
 
 /** Yields nothing if the purchase is an ordinary one, or nothing is left. Throws AppError. */

@@ -1,8 +1,8 @@
 /** Settles the refunds that only one or two of the record, the sales and the payment service know. */
-import { createHash } from 'node:crypto'
 import type { Refund } from '../../buyer/purchase/ports.ts'
 import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import { decisionMessage, parseOrderRefundId } from '../../common/orders/refunds.ts'
+import { lastRefundId } from '../../office/work/money/lost/records.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import {
   movesMoney,
@@ -132,11 +132,6 @@ async function count(
     if (!(await unlessRefused(group.countRefund(request, withDeadline())))) isCounted = false
   }
   return isCounted
-}
-
-/** That of the one refund which gives back all that is left of a purchase without a record. */
-export function lastRefundId(purchaseId: string): string {
-  return `lost-${createHash('sha256').update(purchaseId).digest('base64url').slice(0, 22)}`
 }
 
 /** For a purchase without a record. Units that are held in `books` must be confirmed by now. */

@@ -1,4 +1,5 @@
 /** What `./agora settle` has done, and what it leaves to a person. */
+import { aboutLostPayments, type LostTotal } from '../../common/lost-payments.ts'
 import { formatMoney, type Money } from '../../common/money.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import type { Difference } from '../audit/difference.ts'
@@ -18,6 +19,8 @@ export type Named = {
 export type SettleReport = {
   readonly settled: readonly { readonly purchaseId: string; readonly steps: readonly string[] }[]
   readonly named: readonly Named[]
+  /** Those of `named` that wait in the office. Missing if nothing was settled. */
+  readonly lostPayments?: LostTotal
   /** Purchases whose parts agree, but which have long been under way, or whose refund has. */
   readonly open: readonly string[]
   readonly lostSellers: readonly LostSeller[]
@@ -34,7 +37,7 @@ export const nothingSettled: SettleReport = {
 }
 
 export function formatSettled(report: SettleReport, decimals: number | undefined): string {
-  const { settled, named, open, lostSellers, skipped } = report
+  const { settled, named, lostPayments, open, lostSellers, skipped } = report
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`), '']
   return [
@@ -53,6 +56,7 @@ export function formatSettled(report: SettleReport, decimals: number | undefined
     ),
     ...skipped.map((sentence) => oneLine(sentence)),
     `${settled.length} settled, ${named.length} left to you.`,
+    ...(lostPayments?.count ? [aboutLostPayments(lostPayments, decimals)] : []),
   ].join('\n')
 }
 

@@ -8,6 +8,9 @@ import { withDeadline, withOffice } from '../cluster/office/calls.ts'
 import { AppError } from '../../common/errors.ts'
 import { commandLineCall } from '../../office/work/office.ts'
 import { beginEntry } from '../../office/work/audit-log.ts'
+import { requireState } from '../../office/work/money/lost/decide.ts'
+import { followAll, modeOf, type ProviderCall } from '../../office/work/money/lost/provider.ts'
+import { advanceLost, type LostPayment, readLost } from '../../office/work/money/lost/records.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult } from '../../roles/cli/output.ts'
@@ -23,13 +26,14 @@ import { endWaiting, requireSettleable } from './binding.ts'
 import { voidOtherCheckouts } from './checkouts.ts'
 import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
 import { giveBack } from './give-back.ts'
+import { recordLost } from './lost-payments.ts'
 import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
 import { isPortalOrder, settlePortalOrder } from './portal-order.ts'
 import { settlePurchase } from './purchase.ts'
 import { formatSettled, type Named, type SettleReport } from './report.ts'
 import { type AllSteps, connectSteps, paymentsIn, type Settling, unlessRefused } from './steps.ts'
 
-type Parts = { readonly sources: Sources; readonly steps: AllSteps }
+type Parts = { readonly sources: Sources; readonly steps: AllSteps; readonly call: ProviderCall }
 
 type SettleOptions = {
   readonly json: boolean
@@ -131,10 +135,12 @@ async function withParts<Result>(
   work: (parts: Parts) => Promise<Result>,
 ): Promise<Result> {
   const [sources, steps] = [openSources(cluster), connectSteps(cluster)]
+  const stripe = openOwnRecords(cluster)
+  const office = { config: cluster.config, customers: steps.customers, providers: steps, stripe }
   try {
-    return await work({ sources, steps })
+    return await work({ sources, steps, call: { office, withDeadline } })
   } finally {
-    for (const one of [sources, steps]) one.close()
+    for (const one of [sources, steps, stripe]) one?.close()
   }
 }
 
@@ -143,14 +149,15 @@ async function settleAll(
   parts: Parts,
   { unwanted = [] }: SettleOptions,
 ): Promise<SettleReport> {
-  const { sources } = parts
+  const { sources, call } = parts
   const look = async () => {
     // The servers may be kept out, so it does not wait for them.
     const report = await audit(cluster, { patienceMs: 0, stripe: sources.stripe })
     requireStripe(sources)
     return report
   }
-  await takeOverPayments(cluster)
+  // It changes nothing without a restore, and rejects in an original that one has replaced.
+  await call.office.stripe?.takeOver()
   const before = await look()
   requireDifferences(unwanted, before)
   const done = new Map<string, string[]>()
@@ -167,11 +174,14 @@ async function settleAll(
       : settlePurchase(books, parts.steps)
     await carryOut(purchaseId, settling)
   }
+  await listLost(disputedIn(before).keys(), parts)
+  const voided = await decideToVoid(unwanted, call)
   for (const id of sources.stripe?.withUnrecorded ?? []) {
     const [{ books } = {}] = await purchases(sources).look([id])
     if (books) await carryOut(id, voidOtherCheckouts(books, unwanted, parts.steps))
   }
   requireStripe(sources)
+  for (const lost of voided) await advanceLost(call, lost, 'refunded', { amountLeft: 0 })
   const lostSellers = await findLostSellers(parts)
   const after = disputedIn(before).size > 0 ? await look() : before
   const disputed = disputedIn(after)
@@ -181,16 +191,36 @@ async function settleAll(
   return {
     settled: [...done].map(([purchaseId, steps]) => ({ purchaseId, steps })),
     named,
+    lostPayments: after.lostPayments,
     open: [...open].filter((subject) => !disputed.has(subject)),
     lostSellers,
     skipped: after.skipped,
   }
 }
 
-/** It changes nothing without a restore, and rejects in an original that one has replaced. */
-async function takeOverPayments(cluster: Cluster): Promise<void> {
-  const records = openOwnRecords(cluster)
-  await records?.takeOver().finally(records.close)
+/** Records what is left of these purchases, and ends the cases that the provider has ended. */
+async function listLost(purchaseIds: Iterable<string>, { sources, call }: Parts): Promise<void> {
+  for (const id of purchaseIds) {
+    const { books, differences = [] } = (await lookAt(id, purchases(sources))) ?? {}
+    if (books !== undefined && !isPortalOrder(id)) await recordLost(call, books, differences)
+  }
+  requireStripe(sources)
+  // A key can follow only the payments of its own mode. The list says so about the others.
+  await followAll(call, (lost) => lost.checkoutId === '' || modeOf(lost) === sources.stripeMode)
+}
+
+/** `--void` is a decision like `./agora lost-payments refund`, so it must come before any other. */
+async function decideToVoid(
+  unwanted: readonly string[],
+  call: ProviderCall,
+): Promise<LostPayment[]> {
+  const decided: LostPayment[] = []
+  for (const lost of unwanted.length > 0 ? await readLost(call) : []) {
+    if (lost.kind === 'refund' || !unwanted.includes(lost.checkoutId)) continue
+    decided.push(lost.state === 'open' ? await advanceLost(call, lost, 'refunding') : lost)
+  }
+  for (const lost of decided) requireState(lost, 'refunding')
+  return decided
 }
 
 function requireDifferences(checkoutIds: readonly string[], { differences }: AuditReport): void {

@@ -43,6 +43,7 @@ const officeCommands = [
   ...[
     'balances',
     'commission',
+    'lost-payments',
     'payouts',
     'payment-problems',
     'legal-details',

@@ -4,6 +4,7 @@ import { formatMoney, type Money } from '../../../common/money.ts'
 import { senderOf } from '../../../common/orders/shipping.ts'
 import type { AuditedRefund, CustomersRecords } from '../../../db-customers/api.ts'
 import type { ProductsRecords } from '../../../db-products/api.ts'
+import type { LostPayment } from '../../../office/work/money/lost/records.ts'
 import type { AuditedPayment } from '../../../payment-soap/ledger-pages.ts'
 import { sum, units } from '../difference.ts'
 
@@ -44,6 +45,8 @@ export type PurchaseBooks = CustomersRecords['purchases'] & {
   readonly lostAddresses?: readonly string[]
   /** Those of its orders' lost disputes that Stripe calls won. */
   readonly wonDisputes?: readonly string[]
+  /** What settling has left to the operator. It is read only for books that disagree. */
+  readonly lost?: readonly LostPayment[]
   /** The time of the customers group. */
   readonly nowMs: number
   readonly currency: string

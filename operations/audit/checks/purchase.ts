@@ -2,6 +2,7 @@
 import type { Difference, Differences } from '../difference.ts'
 import type { PurchaseBooks } from './books.ts'
 import { linesRepayTheirCost, refundedHasReachedBuyer } from './lines.ts'
+import { isDecided } from './lost.ts'
 import { booksFitOrders, purchaseIsExplained } from './money.ts'
 import { modesFitPayment } from './modes.ts'
 import {
@@ -62,7 +63,7 @@ const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
 
 /** Finds nothing in sound books of one moment, whatever is under way then. */
 export function checkPurchase(books: PurchaseBooks): Difference[] {
-  const found = checks.flatMap((check) => [...check(books)])
+  const found = checks.flatMap((check) => [...check(books)]).filter((one) => !isDecided(one, books))
   // Any other difference says more exactly what is wrong with the money.
   return found.length > 0 ? found : [...purchaseIsExplained(books)]
 }

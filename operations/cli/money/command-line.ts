@@ -3,12 +3,13 @@ import { type Command, Option } from 'commander'
 import { dataDirOption } from '../../cluster/flags.ts'
 import { wholeNumber } from '../../../roles/cli/program.ts'
 import { percent } from '../../../seller/cli/money/details.ts'
-import { addOfficeCommand, addListCommand, runConnected } from '../flags.ts'
+import { addOfficeCommand, addListCommand, collect, runConnected } from '../flags.ts'
 import { addPayoutCommands } from './payouts/command-line.ts'
 
 const balances = () => import('./balances.ts')
 const details = () => import('./details.ts')
 const live = () => import('./go-live.ts')
+const lost = () => import('./lost-payments.ts')
 const problems = () => import('./problems.ts')
 
 const byId = ['--id', 'the seller is given by number; 0 is the marketplace itself'] as const
@@ -21,6 +22,7 @@ export function addMoneyCommands(program: Command): void {
   addLiveCommands(add('go-live', 'begin with real money; see docs/operating/stripe.md'))
   addCommissionCommands(add('commission', 'show the commission, or set it for one seller'))
   addProblemCommands(add('payment-problems', 'show refunds and disputes that need you at Stripe'))
+  addLostCommands(add('lost-payments', 'decide about payments whose purchases a restore has lost'))
   addLegalCommands(add('legal-details', "say who issues the receipts of the marketplace's items"))
   addOfficeCommand(program, 'receipt', 'print the receipt of any order, with its credit notes')
     .argument('<order>', 'its number', wholeNumber(1))
@@ -167,4 +169,44 @@ function addProblemCommands(parent: Command): void {
         (await problems()).dismiss(connection, id, { note, reference }),
       ),
     )
+}
+
+const keepHelp = `
+Stripe usually knows the sellers. If not, name them. Their shares must add up to the payment.
+Examples:
+  ./agora lost-payments keep ID
+  ./agora lost-payments keep ID --seller mara                             all of it
+  ./agora lost-payments keep ID --seller mara=20+4.50 --seller tom=12     4.50 is for shipping`
+
+function addLostCommands(parent: Command): void {
+  const decision = (name: string, description: string): Command =>
+    addOfficeCommand(parent, `${name} <id>`, description).option(
+      '--note <text>',
+      'why; only for the record',
+      '',
+    )
+  asDefault(parent, 'list', 'list those that wait, with what the provider knows')
+    .option('--limit <n>', 'how many to show at most', wholeNumber(1), 100)
+    .option('--cursor <cursor>', 'go on where an earlier list has ended')
+    .action((flags) => runConnected(flags, async (to) => (await lost()).list(to, flags)))
+  decision('keep', 'credit its sellers, less commission, and take its units off sale')
+    .option(
+      '--seller <seller[=amount[+shipping]]>',
+      'who gets it; may be repeated',
+      collect(String),
+    )
+    .option('--id', 'the sellers are given by number; 0 is the marketplace itself')
+    .addHelpText('after', keepHelp)
+    .action((id: string, flags) =>
+      runConnected(flags, async (to) => (await lost()).keep(to, id, flags)),
+    )
+  decision('refund', 'give the money back')
+    .option('--restock', 'if sellers still have its orders: put their units back on sale')
+    .action((id: string, { note, restock = false, ...flags }) =>
+      runConnected(flags, async (to) => (await lost()).refund(to, id, { note, restock })),
+    )
+  decision('write-off', 'let the marketplace bear a refund whose record is lost').action(
+    (id: string, { note, ...flags }) =>
+      runConnected(flags, async (to) => (await lost()).writeOff(to, id, note)),
+  )
 }

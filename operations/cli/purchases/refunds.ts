@@ -3,6 +3,8 @@ import { AppError } from '../../../common/errors.ts'
 import { formatMoney } from '../../../common/money.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import * as requests from '../../../office/api/requests.ts'
+import { refundLostPayment } from '../../../office/work/money/lost/decide.ts'
+import { readLost } from '../../../office/work/money/lost/records.ts'
 import { checked } from '../../../office/work/office.ts'
 import { getPurchase, readPurchase } from '../../../office/work/purchases.ts'
 import { withAuditLog } from '../../../office/work/audit-log.ts'
@@ -105,12 +107,38 @@ async function refundIfLost(
   if (code !== 'PURCHASE_NOT_FOUND' && code !== 'NOT_REFUNDABLE') throw refusal
   const { lines, postageOf, restock, note } = checked(requests.refund, wanted)
   if (lines !== undefined || postageOf !== undefined) throw refusal
+  const steps =
+    (await refundIfListed(connection, purchaseId, { restock, note })) ??
+    (await refundUnlisted(connection, { purchaseId, restock, note }, refusal))
+  printResult(connection, { purchaseId, steps }, `${purchaseId}: ${steps.join('; ')}.`)
+}
+
+type Whole = { readonly restock: boolean; readonly note: string }
+
+/** Undefined if no decision about it is pending. ILLEGAL_TRANSITION if sellers were credited. */
+async function refundIfListed(
+  { call }: Connection,
+  purchaseId: string,
+  request: Whole,
+): Promise<string[] | undefined> {
+  const all = await readLost(call(), { purchaseId })
+  const lost = all.find(({ kind, state }) => kind === 'payment' && state !== 'refunded')
+  // A sale that was kept with its orders can be taken back later, like any other.
+  if (lost === undefined || (lost.state === 'kept' && lost.credits.length === 0)) return undefined
+  const { steps } = await refundLostPayment(call(), lost.id, request)
+  return steps.length > 0 ? steps : undefined
+}
+
+async function refundUnlisted(
+  connection: Connection,
+  { purchaseId, restock, note }: Whole & { readonly purchaseId: string },
+  refusal: unknown,
+): Promise<string[]> {
   const { refundLost } = await import('../../settle/settle.ts')
   const entry = { action: 'refund lost purchase', subject: `purchase ${purchaseId}`, note }
-  const steps = await withAuditLog(connection.call(), entry, async () => {
+  return await withAuditLog(connection.call(), entry, async () => {
     const done = await refundLost(connection.cluster, { purchaseId, restock })
     if (done.length === 0) throw refusal
     return done
   })
-  printResult(connection, { purchaseId, steps }, `${purchaseId}: ${steps.join('; ')}.`)
 }

@@ -67,7 +67,8 @@ function blocksOf([kind, notices]: [Kind, Notice[]]): Block[] {
   const rows = notices.slice(0, NAMED_MAX).map(({ text }) => ({ label: text }))
   if (notices.length > NAMED_MAX) rows.push({ label: `and ${notices.length - NAMED_MAX} more` })
   const how = page === undefined ? 'Run' : `Open ${page} in the office, or run`
-  return [{ kind: 'rows', title, rows }, says(`${how}: ./agora ${command}`)]
+  const advice = [notices[0]?.summary ?? [], `${how}: ./agora ${command}`].flat().join(' ')
+  return [{ kind: 'rows', title, rows }, says(advice)]
 }
 
 function letterOf(

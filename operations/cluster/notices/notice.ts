@@ -13,6 +13,8 @@ export type Notice = {
   /** Among those of its kind. The text may change while this stays the same. */
   readonly key: string
   readonly text: string
+  /** About all of its kind. */
+  readonly summary?: string
 }
 
 /** What one look at the marketplace has found. */
@@ -57,6 +59,12 @@ export const topics: Readonly<Record<Kind, Topic>> = {
     title: 'Problems at Stripe',
     nouns: ['problem at Stripe', 'problems at Stripe'],
     command: 'payment-problems',
+    page: 'Sales',
+  },
+  lost: {
+    title: 'Lost payments',
+    nouns: ['lost payment', 'lost payments'],
+    command: 'lost-payments',
     page: 'Sales',
   },
   refund: { title: 'Failed refunds', nouns: ['failed refund', 'failed refunds'], ...ofOrders },

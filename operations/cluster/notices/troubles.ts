@@ -7,6 +7,7 @@ import { isDatabaseGroup, serviceOf } from '../plan.ts'
 import { describeProcess } from '../status/format-status.ts'
 import { haltedGroups } from '../status/halts.ts'
 import { groupsWithoutMajority } from '../status/lost-majority.ts'
+import { lostPaymentsAdvice } from '../status/lost-payments.ts'
 import type { ProcessStatus } from '../status/status.ts'
 import { warningsIn } from '../status/warnings.ts'
 import type { Notice, Sight } from './notice.ts'
@@ -21,11 +22,13 @@ export function troublesIn(status: readonly ProcessStatus[]): Sight {
   const isWorthNaming = ({ group, probe }: ProcessStatus): boolean =>
     allWrite || isDatabaseGroup(group) || !probe.answered
   const named = members.filter(isWorthNaming)
+  // The email names each lost payment under a topic of its own.
+  const warnings = warningsIn(status).filter(({ advice }) => advice !== lostPaymentsAdvice)
   const all = [
     ...groups.flatMap(([name, some]) => [...ofWrites(name, some), ...ofRows(name, some)]),
     ...named.flatMap(ofProcess),
     ...ofNotes(named),
-    ...warningsIn(status).map(
+    ...warnings.map(
       ({ kind, found, advice }): Notice => ({
         kind: kind === 'settings' ? 'settings' : 'warning',
         key: `${kind} ${gistOf(found)}`,

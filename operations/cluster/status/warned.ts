@@ -1,6 +1,7 @@
 /** The state of all processes with their warnings, as `./agora status` shows it. */
 import type { Cluster } from '../cluster.ts'
 import { staleSettings } from '../settings/stale.ts'
+import { withLostPayments } from './lost-payments.ts'
 import { withMisfits } from './misfits.ts'
 import { withOtherGroups } from './other-group.ts'
 import { withPurchases } from './purchases.ts'
@@ -14,5 +15,6 @@ export async function warnedStatus(
 ): Promise<ProcessStatus[]> {
   const processes = await withPurchases(seen ?? (await readStatus(cluster)), cluster)
   const warned = await withOtherGroups(withWarnings(processes, situationOf(cluster)), cluster)
-  return withStaleSettings(await withMisfits(warned, cluster), staleSettings(cluster.directory))
+  const all = await withMisfits(await withLostPayments(warned, cluster), cluster)
+  return withStaleSettings(all, staleSettings(cluster.directory))
 }

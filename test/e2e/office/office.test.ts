@@ -7,6 +7,7 @@ import { commandRules } from './commands.ts'
 import { type OfficeMarket, openOfficeMarket } from './fixture.ts'
 import { lapseRules } from './lapses.ts'
 import { lookAlikeRules } from './look-alikes.ts'
+import { lostPaymentRules } from './lost-payments.ts'
 import { moderationRules, outageRules } from './moderation.ts'
 import { failedRefundNotices, noticeRules } from './notices.ts'
 import { orderCommandRules, orderDecisionRules } from './orders.ts'
@@ -45,6 +46,7 @@ describe('the commands for refunds', () => refundCommandRules(here))
 describe('balances', () => balanceRules(here))
 describe('payouts', () => payoutRules(here))
 describe('problems at Stripe', () => problemRules(here))
+describe('lost payments', () => lostPaymentRules(here))
 describe('when single calls fail', () => lapseRules(here))
 describe('while the products group is down', () => outageRules(here))
 

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe } from 'vitest'
 import { terms } from '../money/books.ts'
 import { disputeRules } from './disputes.ts'
 import { hintRules } from './hints.ts'
+import { lostPaymentRules } from './lost-payments.ts'
 import { openStripeMarket, type StripeMarket } from './market.ts'
 import { otherSettingsRules, purchaseRules, screenedRules } from './purchases.ts'
 import { refusalRules } from './refusals.ts'
@@ -18,6 +19,8 @@ afterAll(async () => {
 
 const here = (): StripeMarket => market
 
+// These add up all the money of the marketplace, so they come first.
+describe('lost payments', () => lostPaymentRules(here))
 describe.concurrent('a purchase', () => purchaseRules(here))
 describe('a dispute', () => disputeRules(here))
 describe('webhooks and polling', () => hintRules(here))

@@ -79,6 +79,7 @@ export async function auditOf(
       payments: async (ids) =>
         (await payments.find(ids)).map((one) => (one ? auditedPayment(one) : null)),
     },
+    lostOf: async () => [],
     currency: 'USD',
     decimals: 2,
   }

@@ -16,7 +16,7 @@ import type { Manual } from '../manual.ts'
 import { readMetrics } from './metrics.ts'
 import { type Output, Shell } from './shell.ts'
 import { bucket, startEmptyBucket } from './tour/bucket.ts'
-import { backUp, goLive, restore, stripe } from './tour/money.ts'
+import { backUp, goLive, lostPayments, restore, stripe } from './tour/money.ts'
 import { failedRefunds } from './tour/orders.ts'
 import { sceneAt } from './tour/scene.ts'
 import { tour } from './tour/tour.ts'
@@ -88,6 +88,7 @@ export async function readRunning(root: string, manual: Manual) {
     await tour(sud, nord)
     await failedRefunds(sud, cluster)
     await stripe(nord, standIn)
+    await lostPayments(nord, standIn)
     await bucket(nord)
     const live = { ...settingsOf('nord', folder), ...standIn.live.variables }
     await goLive(sceneAt(shell, neighbour.report.dataDir, folder, live))

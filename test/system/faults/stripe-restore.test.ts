@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
+import type { LostPaymentBody } from '../../../office/api/money/lost-payments.ts'
 import { lamp, usd } from '../../../operations/demo/people.ts'
 import type { AuditReport } from '../../../operations/audit/audit.ts'
 import type { SettleReport } from '../../../operations/settle/report.ts'
@@ -84,7 +85,7 @@ async function payTwice({ id: reference }: Begun): Promise<Pick<Begun, 'checkout
   return { checkoutId }
 }
 
-it('settles or names all that Stripe has done since the backup [Y21]', async () => {
+it('settles or names all that Stripe has done since the backup [Y21, Y23, Y24]', async () => {
   cluster = await start()
   const seller = await newSeller(cluster.report)
   const { id: itemId } = (await seller.createItem({ ...lamp, price: usd(1_000), quantity: 20 }))
@@ -97,7 +98,7 @@ it('settles or names all that Stripe has done since the backup [Y21]', async () 
   await pay(paidSince)
   await run(0, 'refund', refunded.id)
   await until(() => atStripe(refunded)?.refunded === 2_000, 'it is refunded')
-  const lost = await pay(await begin(itemId))
+  const [lost, kept] = [await pay(await begin(itemId)), await pay(await begin(itemId))]
   const [lostOpen, lostHeld] = [await begin(itemId), await begin(itemId)]
   original = cluster
   await original.stop()
@@ -116,16 +117,25 @@ it('settles or names all that Stripe has done since the backup [Y21]', async () 
     [lostHeld.id]: ['voided the authorization'],
     [lostOpen.id]: ['closed its payment page'],
   })
-  const withLostFirst = named[0]?.subject === lost.id ? named : named.toReversed()
-  expect(withLostFirst).toMatchObject([
-    { subject: lost.id, amount: usd(2_000), cardLast4: '4242' },
-    { subject: paidSince.id, advice: [expect.stringContaining(`--void ${second.checkoutId}`)] },
-  ])
+  expect(Object.fromEntries(named.map((one) => [one.subject, one]))).toMatchObject({
+    [lost.id]: { amount: usd(2_000), cardLast4: '4242' },
+    [paidSince.id]: { advice: [expect.stringContaining(`--void ${second.checkoutId}`)] },
+  })
+  const listed = async () => (await run<{ items: LostPaymentBody[] }>(0, 'lost-payments')).items
+  expect(Object.fromEntries((await listed()).map((one) => [one.id, one]))).toEqual({
+    [lost.id]: expect.objectContaining({ amount: usd(2_000) }),
+    [kept.id]: expect.objectContaining({
+      lines: [expect.objectContaining({ itemId, quantity: 2 })],
+    }),
+    [second.checkoutId]: expect.objectContaining({ kind: 'second_payment' }),
+  })
 
+  await run(0, 'lost-payments', 'keep', kept.id)
   await run(0, 'refund', lost.id)
   const own = await cluster.agoraMeanwhile(['settle', '--void', paidSince.checkoutId])
   expect([own.status, own.stderr]).toEqual([2, expect.stringContaining('nothing was changed')])
   await run(0, 'settle', '--void', second.checkoutId)
+  expect(await listed()).toEqual([])
   const again = ({ buyer: { token } }: Begun) =>
     createBuyerClient({ servers: cluster.report.buyers, token, giveUpAfterMs: 60_000 })
   await pay({ ...waiting, buyer: again(waiting) })
@@ -142,7 +152,7 @@ it('settles or names all that Stripe has done since the backup [Y21]', async () 
     { status: 'canceled' },
   ])
   const { money } = await run<AuditReport>(0, 'audit')
-  expect(money).toMatchObject({ charged: 8_000, refunded: 4_000, balances: 4_000, underWay: 0 })
+  expect(money).toMatchObject({ charged: 10_000, refunded: 4_000, balances: 6_000, underWay: 0 })
 
   await cluster.stop()
   await original.start()

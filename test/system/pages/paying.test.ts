@@ -14,6 +14,7 @@ import { beginUnpaid, payingAt } from '../../e2e/stripe/market.ts'
 import { checkoutIdOf, type StandIn, startStandIn } from '../../stripe/stand-in.ts'
 import { follow, logIn, look, press, see, sheetsOf, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
+import { lostPaymentTests } from './lost-payments.ts'
 import {
   confirm,
   downloaded,
@@ -257,6 +258,7 @@ describe('in a browser, with Stripe', needs(browser), () => {
     await expect.poll(() => seller.getOrder(orderId)).toMatchObject({ refunded: usd(4_200) })
   })
 
+  describe('lost payments', () => lostPaymentTests(visit, () => stripe))
   describe('troubled refunds', () => troubledRefundTests(visit, () => stripe))
 
   // It replaces the cluster, so it must be the last.

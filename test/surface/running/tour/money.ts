@@ -1,4 +1,5 @@
 /** Balances and payouts, also after a restore, and payments at Stripe. */
+import { lineOf, loseAtStripe, refundAtStripe } from '../../../e2e/lost-payments.ts'
 import { checkoutIdOf, type StandIn } from '../../../stripe/stand-in.ts'
 import type { Output } from '../shell.ts'
 import { firstOf, reason, reference, type Scene } from './scene.ts'
@@ -118,6 +119,29 @@ export async function stripe(scene: Scene, { account }: StandIn): Promise<void> 
   await agora('payouts run')
   await agora('decide list')
   await agora('decide dispute', orderId, 'marketplace')
+}
+
+/** After stripe(). */
+export async function lostPayments(scene: Scene, { account }: StandIn): Promise<void> {
+  const { shell, dataDir, agora, buyer } = scene
+  const sledge = firstOf(await buyer('search', 'sledge'))
+  const line = lineOf({ id: sledge.id, name: sledge.name, sellerId: sledge.sellerId }, 1, 900)
+  const kept = await loseAtStripe({ dataDir, account }, { lines: [line], postage: [] })
+  const refunded = await loseAtStripe({ dataDir, account }, 700)
+  await buyer('add', sledge.id)
+  await shell.interrupt(['buyer', '--data-dir', dataDir, 'buy'], /\/pay\//)
+  const { id, payment } = await buyer('purchase', firstOf(await buyer('purchases')).id)
+  account.pay(checkoutIdOf(payment?.url))
+  await shell.until(
+    () => buyer('purchase', id),
+    ({ state }) => state === 'completed',
+  )
+  const refund = await refundAtStripe(account, { id, checkoutId: checkoutIdOf(payment?.url) }, 33)
+  await agora('settle')
+  await agora('lost-payments list')
+  await agora('lost-payments keep', kept.id)
+  await agora('lost-payments refund', refunded.id)
+  await agora('lost-payments write-off', `${id}.${refund}`)
 }
 
 /** The operator's commands of `scene` have a live key. */

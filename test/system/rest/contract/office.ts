@@ -170,6 +170,12 @@ function moneyContract(market: () => Market): void {
       ['payRefundAgain', 're_1'],
       ['dismissPaymentProblem', 're_1'],
     ])
+    await expectAll('200', [['listLostPayments']])
+    await expectAll('404 PURCHASE_NOT_FOUND', [
+      ['keepLostPayment', 'p1'],
+      ['refundLostPayment', 'p1'],
+      ['writeOffLostRefund', 'p1'],
+    ])
     const [order] = (await call('listOrders')).body.items
     await expectAll('200', [['getReceipt', order.id]])
     await expectAll('404 ORDER_NOT_FOUND', [
