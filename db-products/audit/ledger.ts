@@ -27,7 +27,8 @@ export const entries: View = {
 /** That of lost payments which were kept. They have no order. */
 const commissionWithoutOrder = sumOf(
   "(change ->> 'commission')::bigint",
-  'state.ledger WHERE seller_id = asked.key AND order_id IS NULL',
+  `state.ledger WHERE seller_id = asked.key AND order_id IS NULL
+     AND kind IN ('adjustment', 'set_aside')`,
 )
 
 const bookedSums = audited.booked.map((name) => {
