@@ -5,6 +5,7 @@ import type { Carried } from '../backup/sealed/carried.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { type Installation, serviceFiles, typed, writeServiceFiles } from '../init/files.ts'
 import { messageOf } from '../../common/errors.ts'
+import { lostTotalText } from '../../common/lost-payments.ts'
 import { settingsPath } from '../../platform/settings/env-file.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { readText } from '../../platform/text-file.ts'
@@ -37,6 +38,11 @@ export function afterRestore(cluster: Cluster, settings: Settings, restored: Res
       './agora operators list',
       './agora operators password NAME',
     ])
+  }
+  const { lostPayments } = restored.audit
+  if (lostPayments.count > 0) {
+    const total = lostTotalText(lostPayments, cluster.config.currencyDecimals)
+    steps.push([`${total}. Keep or refund each, in the office or with:`, './agora lost-payments'])
   }
   if (openOrders > 0) steps.push([aboutOpenOrders(openOrders, time)])
   steps.push(payoutStep(cluster, restored))
