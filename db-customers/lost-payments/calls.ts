@@ -93,7 +93,8 @@ const hasState = (states: readonly string[]): string =>
 
 /** It repeats isOnRecordAgain(). */
 const IS_STILL_LOST = `(state <> 'open' OR CASE kind
-  WHEN 'refund' THEN NOT EXISTS (SELECT FROM state.refunds WHERE id = lost.refund_id)
+  WHEN 'refund' THEN NOT EXISTS (
+    SELECT FROM state.refunds refund WHERE id = lost.refund_id AND refund.state <> 'failed')
   ELSE NOT EXISTS (
     SELECT FROM state.purchases purchase WHERE id = lost.purchase_id AND purchase.state <> 'failed'
       AND (coalesce(checkout ->> 'id', '') = lost.checkout_id OR checkout ->> 'id' = ''))
@@ -185,8 +186,10 @@ async function advance(
  * over. Likewise, a seller who repeats a cancellation records the same refund.
  */
 async function isOnRecordAgain(lost: LostPaymentRow, tables: TableSession): Promise<boolean> {
-  if (lost.kind === 'refund')
-    return (await tables.get(refunds, { id: lost.refund_id })) !== undefined
+  if (lost.kind === 'refund') {
+    const refund = await tables.get(refunds, { id: lost.refund_id })
+    return refund !== undefined && refund.state !== 'failed'
+  }
   const purchase = await tables.get(purchases, { id: lost.purchase_id })
   if (purchase === undefined || purchase.state === 'failed') return false
   return (purchase.checkout?.id ?? '') === lost.checkout_id || purchase.checkout?.id === ''

@@ -124,7 +124,8 @@ function termsOfLost(books: PurchaseBooks, recorded: Terms): Partial<Terms>[] {
       }
     }
     if (kind === 'refund') {
-      return refunds.some(({ id }) => id === lost.refundId) ? {} : { lostInRestores: -amountLeft }
+      const isRecorded = refunds.some((one) => one.id === lost.refundId && one.state !== 'failed')
+      return isRecorded ? {} : { lostInRestores: -amountLeft }
     }
     const isSecond = state === 'kept' && otherCheckouts.some((one) => one.checkoutId === checkoutId)
     return isSecond

@@ -5,6 +5,7 @@ import { senderOf } from '../../common/orders/shipping.ts'
 import { ifUpgraded, type RecordsCall } from '../../office/work/money/lost/records.ts'
 import type { AuditedPayment } from '../../payment-soap/ledger-pages.ts'
 import { leftOf, type PurchaseBooks, withItemId } from '../audit/checks/books.ts'
+import { isLostRefund } from '../audit/checks/lost.ts'
 import { reservedPostage } from '../audit/checks/postage.ts'
 import type { Difference } from '../audit/difference.ts'
 import { newWrite } from '../cluster/office/calls.ts'
@@ -41,14 +42,15 @@ export function lostIn(books: PurchaseBooks, differences: readonly Difference[])
   const others = (books.otherCheckouts ?? []).flatMap(({ checkoutId, payment }) =>
     isKept(payment) ? ofPayment('second_payment', checkoutId, payment) : [],
   )
-  const refunds = differences.flatMap(({ kind, part: refundId = '', facts }): Finding | [] => {
-    // A buyer server records the refund of a late win by itself.
-    if (kind !== 'repayment-without-refund' || isLateWinId(refundId)) return []
-    if (purchase?.state !== 'completed') return []
-    const amount = Number(facts.amount)
-    const about = { id: `${purchaseId}.${refundId}`, checkoutId: own, refundId, chargedAtMs: 0 }
-    return { ...about, kind: 'refund', amount, amountLeft: amount, booked: noGoods }
-  })
+  const refunds = differences
+    .filter(isLostRefund)
+    .flatMap(({ part: refundId = '', facts }): Finding | [] => {
+      // A buyer server records the refund of a late win by itself.
+      if (isLateWinId(refundId) || purchase?.state !== 'completed') return []
+      const amount = Number(facts.amount)
+      const about = { id: `${purchaseId}.${refundId}`, checkoutId: own, refundId, chargedAtMs: 0 }
+      return { ...about, kind: 'refund', amount, amountLeft: amount, booked: noGoods }
+    })
   return [...(isWithoutPurchase ? [ofPayment('payment', own, payment)] : []), ...others, ...refunds]
 }
 

@@ -30,7 +30,14 @@ const ofLostPurchase: ReadonlySet<Difference['kind']> = new Set([
   'order-address',
 ])
 
-export function isDecided({ kind, part }: Difference, books: PurchaseBooks): boolean {
-  if (endedPaymentOf(books) !== undefined) return ofLostPurchase.has(kind)
-  return kind === 'repayment-without-refund' && endedIn(books).some((one) => one.refundId === part)
+/**
+ * The provider has paid a refund that the books lack. If its order has since given that id to a
+ * refund of another amount, the provider has declined that one.
+ */
+export const isLostRefund = ({ kind, facts }: Difference): boolean =>
+  kind === 'repayment-without-refund' || (kind === 'refund-state' && facts.state === 'failed')
+
+export function isDecided(difference: Difference, books: PurchaseBooks): boolean {
+  if (endedPaymentOf(books) !== undefined) return ofLostPurchase.has(difference.kind)
+  return isLostRefund(difference) && endedIn(books).some((one) => one.refundId === difference.part)
 }
