@@ -17,10 +17,17 @@ const dispatch = dispatchTo<CustomersCommand>(customersCalls)
 
 export const { apply } = dispatch
 
-/** Each backup is recorded as an action. The end of another action follows its effects at once. */
+/** An open page touches its session. The end of an action comes right after its effects. */
+const housekeeping: readonly CustomersCommand['type'][] = [
+  'bind',
+  'claimWork',
+  'touchSession',
+  'endAction',
+]
+
 function isHousekeeping(body: CustomersCommand): boolean {
   if (body.type === 'beginAction') return body.action.action.startsWith(backupAction)
-  return body.type === 'endAction' || body.type === 'bind'
+  return housekeeping.includes(body.type)
 }
 
 /** Reads schema.sql. */

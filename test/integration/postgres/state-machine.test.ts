@@ -7,6 +7,8 @@ import type { LogIndex } from '../../../replication/replicated-log.ts'
 import type { AppliedResult, Command } from '../../../replication/state-machine/application.ts'
 import {
   clockCommand,
+  cutCommand,
+  upgradeCommand,
   type GroupBody,
   verdictCommand,
 } from '../../../replication/state-machine/group-commands.ts'
@@ -565,6 +567,20 @@ describe('replicas', () => {
     )
   })
 
+  it('put a cut before the first command with its number, once the group is upgraded', async () => {
+    const machine = await Machine.create()
+    const add = command({ type: 'add', owner: 'a', amount: 1 })
+    const numbered = { ...add, request: { ...add.request, cut: 7 } }
+    await machine.apply(upgradeCommand(24), numbered)
+    expect(await machine.rows('SELECT * FROM state.cut')).toEqual([])
+    const [head, older] = [{ serial: 5 }, { serial: 4 }]
+    const cuts = [cutCommand(7, head), cutCommand(6, older)]
+    const results = await machine.apply(upgradeCommand(26), numbered, ...cuts)
+    const cut = succeed({ one: true, number: 7, position: 3, head })
+    expect(results.slice(2).map(({ outcome }) => outcome)).toEqual([cut, cut])
+    await machine.end()
+  })
+
   it('have different hashes when their rows differ', async () => {
     const [one, other] = [await Machine.create(), await Machine.create('other')]
     const add = command({ type: 'add', owner: 'a', amount: 1 })
@@ -576,6 +592,7 @@ describe('replicas', () => {
       'binding',
       'changes',
       'clock',
+      'cut',
       'feed',
       'group_date',
       'group_time',
