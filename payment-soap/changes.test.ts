@@ -6,6 +6,7 @@ import { hearOfCut, latestCut } from '../platform/rpc/cut-number.ts'
 import { silent } from '../platform/testing/log.ts'
 import { temporaryFolder } from '../platform/testing/temporary-folder.ts'
 import { createPaymentApp } from './app.ts'
+import type { LedgerChanges } from './changes.ts'
 import { API_KEY_HEADER, createPaymentClient } from './client.ts'
 import { Payments } from './payments.ts'
 
@@ -29,7 +30,7 @@ async function serve(path = join(temporaryFolder(), 'ledger.jsonl')) {
   const ask = async (name: string, body: object) => {
     const headers = { [API_KEY_HEADER]: 'key', 'content-type': 'application/json' }
     const request = { method: 'POST', headers, body: JSON.stringify(body) }
-    return await (await fetch(`${origin}/ledger/${name}`, request)).json()
+    return (await (await fetch(`${origin}/ledger/${name}`, request)).json()) as LedgerChanges
   }
   await ask('changes', { after: 0, number: latestCut() })
   return { path, client, ask }

@@ -5,46 +5,55 @@ import { succeed } from '../../common/errors.ts'
 import { latestCut } from '../../platform/rpc/cut-number.ts'
 import { silent } from '../../platform/testing/log.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
-import { noCut } from '../state-machine/cut.ts'
+import type { LogIndex, ReplicatedLog } from '../replicated-log.ts'
+import type { Command } from '../state-machine/application.ts'
+import { type Head, noCut } from '../state-machine/cut.ts'
 import { cutCommand, isGroupCommand } from '../state-machine/group-commands.ts'
 import { Tail } from './tail.ts'
+import type { TailEntry } from './tail-files.ts'
 
-const request = { requestId: 'r', fingerprint: '', retention: 'brief', submittedAtMs: 1 }
+type Entry = Command<{ type: string; text?: string; head?: Head | undefined }>
+type Given = Entry & { isRefused?: boolean }
+type Replica = Awaited<ReturnType<typeof replica>>
+
+const request = { requestId: 'r', fingerprint: '', retention: 'brief', submittedAtMs: 1 } as const
 const change = (text = '') => ({ request, body: { type: 'buy', text } })
 const clock = { request, body: { type: 'clock' } }
-const headAt = (position) => ({ positions: { shop: position }, atMs: Date.now(), isBroken: false })
-const saved = (position) => cutCommand(2, headAt(position))
+const saved = (shop: number) =>
+  cutCommand(2, { positions: { shop }, atMs: Date.now(), isBroken: false } as unknown as Head)
 
 /** A tail before a database that only counts. Each argument of apply() is one index. */
-async function replica({ folder = join(temporaryFolder(), 'tail'), index = 0, maxBytes } = {}) {
-  const isChange = (command) => !isGroupCommand(command)
+async function replica({
+  folder = join(temporaryFolder(), 'tail'),
+  index = 0,
+  maxBytes = 1e9,
+} = {}) {
+  const isChange = (command: Entry) => !isGroupCommand(command)
   const options = { folder, part: 'shop', isChange, readCut: async () => noCut, logger: silent }
   const tail = await Tail.open({ ...options, maxBytes }, index)
   onTestFinished(() => tail.files.close())
-  const database = {
-    index,
-    endsAt: Infinity,
-    position: async () => ({ index: database.index }),
-    reload: () => database.position(),
+  const database = { index, endsAt: Infinity }
+  const at = (index: number) => ({ index: index as LogIndex, context: undefined })
+  const machine = tail.following({
+    position: async () => at(database.index),
+    reload: async () => at(database.index),
     async apply(batch, upTo) {
       database.index = Math.min(upTo.index, database.endsAt)
       return batch
         .filter((one) => one.index <= database.index)
-        .map(({ command }) => ({ outcome: succeed({ head: command.body.head ?? null }) }))
+        .map(({ command: { body } }) => succeed({ head: body.head ?? null }))
+        .map((outcome) => ({ outcome, replayed: false }))
     },
-  }
-  const machine = tail.following(database)
-  const apply = (...indexes) => {
+  })
+  const apply = (...indexes: (Given | Given[])[]) => {
     const batch = indexes.flatMap((commands, place) =>
-      [commands].flat().map(({ isRefused, ...command }) => ({
-        index: database.index + 1 + place,
-        command,
-        isRefused,
-      })),
+      [commands].flat().map(({ isRefused = false, ...command }) => {
+        return { index: at(database.index + 1 + place).index, command, isRefused }
+      }),
     )
-    return machine.apply(batch, { index: database.index + indexes.length })
+    return machine.apply(batch, at(database.index + indexes.length))
   }
-  const read = async (after, upTo) => {
+  const read = async (after: number, upTo: number) => {
     const parts = []
     for (let place = { after, skipBytes: 0 }; place.after < upTo; ) {
       const found = await tail.files.read(place, upTo)
@@ -53,9 +62,12 @@ async function replica({ folder = join(temporaryFolder(), 'tail'), index = 0, ma
       parts.push(found.lines)
       place = found.next
     }
-    return Buffer.concat(parts).toString().trimEnd().split('\n').map(JSON.parse)
+    const lines = Buffer.concat(parts).toString().trimEnd().split('\n')
+    return lines.map((line): TailEntry<Entry> => JSON.parse(line))
   }
-  return { tail, folder, database, machine, apply, read }
+  const texts = async (after: number, upTo: number) =>
+    (await read(after, upTo))?.map(([, [command]]) => command?.body.text)
+  return { tail, folder, database, machine, apply, read, texts }
 }
 
 it('keeps nothing before the first cut, and then a line for each index', async () => {
@@ -82,24 +94,23 @@ it('counts the changes after the head, and no entry of the clock', async () => {
 })
 
 it('gives out a line of several megabytes in parts, and deletes what the store has', async () => {
-  const { apply, read, folder } = await replica()
+  const { apply, texts, folder } = await replica()
   const large = change('é'.repeat(1_500_000))
   await apply(cutCommand(1), large, change('next'))
   await apply(large)
   await apply(change('last'))
-  const texts = (await read(1, 5)).map(([, [{ body }]]) => body.text.length)
-  expect(texts).toEqual([1_500_000, 4, 1_500_000, 4])
+  expect((await texts(1, 5))?.map((text) => text?.length)).toEqual([1_500_000, 4, 1_500_000, 4])
   await apply(saved(4))
   expect(readdirSync(folder)).toEqual(['5'])
 })
 
 it('has each entry once if a batch ends early and comes again', async () => {
-  const { apply, read, database, tail } = await replica()
+  const { apply, texts, database, tail } = await replica()
   database.endsAt = 2
   await apply(cutCommand(1), change('a'), change('b'))
   database.endsAt = Infinity
   await apply(change('b'), change('c'))
-  expect((await read(1, 4)).map(([, [{ body }]]) => body.text)).toEqual(['a', 'b', 'c'])
+  expect(await texts(1, 4)).toEqual(['a', 'b', 'c'])
   expect(tail.pendingAfter(0).changes).toBe(3)
 })
 
@@ -109,11 +120,11 @@ it('goes on after a restart, without what the database lacks or a crash has torn
   appendFileSync(join(folder, '1'), '[4,[{"requ')
   const again = await replica({ folder, index: 2 })
   await again.apply(change('b'))
-  expect((await again.read(1, 3)).map(([, [{ body }]]) => body.text)).toEqual(['a', 'b'])
+  expect(await again.texts(1, 3)).toEqual(['a', 'b'])
   expect(again.tail.pendingAfter(0)).toMatchObject({ isWhole: true, changes: 2 })
 })
 
-it.each([
+it.each<[string, (one: Replica) => Promise<Replica>]>([
   ['its last entries are lost', ({ folder }) => replica({ folder, index: 3 })],
   [
     'a file has a hole',
@@ -161,10 +172,11 @@ it.each([
 
 it('numbers commands until the cut that this process has heard of is in its log', async () => {
   const [one, other] = [await replica(), await replica()]
-  const log = other.tail.numbering({ submit: (command) => command.request.cut })
+  const submit = async (command: Entry) => command.request.cut
+  const log = other.tail.numbering({ submit } as unknown as ReplicatedLog<Entry, unknown>)
   const number = latestCut() + 1
   await one.apply(cutCommand(number))
-  expect(log.submit(change())).toBe(number)
+  expect(await log.submit(change(), { atUnixMs: 0 })).toBe(number)
   await other.apply({ ...change(), request: { ...request, cut: number } })
-  expect(log.submit(change())).toBeUndefined()
+  expect(await log.submit(change(), { atUnixMs: 0 })).toBeUndefined()
 })

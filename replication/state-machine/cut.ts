@@ -21,6 +21,8 @@ export const headSchema = z.strictObject({
   stream: count,
   /** Of the last piece, or else of that backup. */
   serial: count,
+  /** Its name in the store. */
+  file: z.string().max(200),
   positions: z.record(z.string().max(20), count),
   /** Tells whether the ledger is still the one that has reached its position. */
   ledgerMark: z.string().max(64),

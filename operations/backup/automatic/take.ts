@@ -81,7 +81,9 @@ export async function takeBackup(
     const tookMs = Math.round(performance.now() - startedAtMs)
     const isWithData = await isStoredWithData(job)
     const problems = [
-      ...(head ? await withParts(cluster, (parts) => beginStream(parts, head)) : []),
+      ...(head
+        ? await withParts(cluster, (parts) => beginStream(parts, { ...head, file: name }))
+        : []),
       ...(await recordBackup(cluster, { totals, sizeBytes }, { isAutomatic, isWithData })),
       ...(await thinOut(job, { name, isAutomatic })),
     ]

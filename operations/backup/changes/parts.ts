@@ -81,7 +81,13 @@ export class Parts {
    * Call survey() first. Its serial is higher than `above`, and than all before. `head` tells the
    * groups how far the store is.
    */
-  async cut({ head, above = 0 }: { head?: Head | undefined; above?: number } = {}): Promise<TakenCut> {
+  async cut({
+    head,
+    above = 0,
+  }: {
+    head?: Head | undefined
+    above?: number
+  } = {}): Promise<TakenCut> {
     for (let attempt = 1; attempt <= CUT_ATTEMPTS; attempt += 1) {
       const cut = await this.#tryCut(Math.max(this.#number, above) + 1, head)
       if (cut !== undefined) return cut

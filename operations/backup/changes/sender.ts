@@ -18,6 +18,8 @@ import { broken, type Destination, highestSerialIn, surveyAgainst } from './stre
 const CUTS_PER_PIECE = 60
 /** Beyond this, a new cut replaces the last. */
 const CUTS_MAX = 10_000
+/** How often it makes sure, before a piece, that the store still has the earlier ones. */
+const CHECK_EVERY_MS = 30_000
 
 export type SenderOptions = Destination &
   Pick<BackupsConfig, 'key' | 'changesMs'> & {
@@ -45,6 +47,8 @@ export class Sender {
   #seen = 0
   /** Undefined unless this machine is to send what follows it. */
   #head: Head | undefined
+  /** The file of the head at the last check of the store. */
+  #checked: { readonly file: string; readonly atMs: number } | undefined
 
   constructor(options: SenderOptions) {
     this.#options = options
@@ -93,8 +97,14 @@ export class Sender {
     const cuts = this.#cuts.slice(0, CUTS_PER_PIECE)
     const [head, last] = [this.#head, cuts.at(-1)]
     if (head === undefined || last === undefined) return
+    if (!(await this.#isInStore(head))) {
+      this.#cuts = []
+      await parts.cut({ head: { ...head, isBroken: true } })
+      return
+    }
     const { stream, serial: previous, positions: from } = head
     const { serial, positions, ledgerMark } = last
+    const name = pieceName(marketplace, serial)
     const about = {
       ...{ marketplace, serial, stream, previous, from },
       cuts: cuts.map((cut) => ({ atMs: cut.atMs, positions: cut.positions })),
@@ -103,15 +113,25 @@ export class Sender {
       const file = createWriteStream(workPath, { mode: 0o600 })
       await pipeline(parts.lines(from, positions), createGzip(), file, { signal })
       const { size } = await stat(workPath)
-      await store.write(pieceName(marketplace, serial), sealPiece(workPath, about, key), size)
+      await store.write(name, sealPiece(workPath, about, key), size)
     } finally {
       await rm(workPath, { force: true })
     }
-    const moved = { ...head, serial, positions, ledgerMark, machine, atMs: Date.now() }
+    const moved = { ...head, serial, file: name, positions, ledgerMark, machine, atMs: Date.now() }
     await parts.cut({ head: moved })
     this.#head = moved
     this.#seen = serial
     this.#cuts = this.#cuts.slice(cuts.length)
+  }
+
+  /** False if the store was emptied, or another disk has taken its place. */
+  async #isInStore(head: Head): Promise<boolean> {
+    const { file = head.file, atMs = -Infinity } = this.#checked ?? {}
+    if (performance.now() - atMs < CHECK_EVERY_MS) return true
+    // The head may be a piece that has gone to the other disk since.
+    const isThere = (await this.#options.store.list(file)).length > 0
+    this.#checked = isThere ? { file: head.file, atMs: performance.now() } : undefined
+    return isThere
   }
 
   async #survey(parts: Parts): Promise<Survey> {

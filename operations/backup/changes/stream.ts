@@ -10,7 +10,7 @@ export type Destination = { readonly store: BackupStore; readonly marketplace: s
 export type Place = {
   readonly serial: number
   /** If the backup begins a stream. It is for beginStream(). */
-  readonly head?: Omit<Head, 'atMs'>
+  readonly head?: Omit<Head, 'file' | 'atMs'>
 }
 
 /** Call it before the backup's snapshots. Rejects with an AppError. */

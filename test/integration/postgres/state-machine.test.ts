@@ -12,6 +12,7 @@ import {
   type GroupBody,
   verdictCommand,
 } from '../../../replication/state-machine/group-commands.ts'
+import type { Head } from '../../../replication/state-machine/cut.ts'
 import { succeed } from '../../../common/errors.ts'
 import { memberId } from '../../../common/member.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
@@ -573,7 +574,7 @@ describe('replicas', () => {
     const numbered = { ...add, request: { ...add.request, cut: 7 } }
     await machine.apply(upgradeCommand(24), numbered)
     expect(await machine.rows('SELECT * FROM state.cut')).toEqual([])
-    const [head, older] = [{ serial: 5 }, { serial: 4 }]
+    const [head, older] = [{ serial: 5 }, { serial: 4 }] as Head[]
     const cuts = [cutCommand(7, head), cutCommand(6, older)]
     const results = await machine.apply(upgradeCommand(26), numbered, ...cuts)
     const cut = succeed({ one: true, number: 7, position: 3, head })
