@@ -16,7 +16,11 @@ const stored = (names: readonly string[]): StoredBackup[] =>
 type Options = { marketplace?: string; predecessors?: Predecessor[]; beginsStream?: boolean }
 
 /** Stores a backup at each of these hours, and thins out after each. Returns the names that stay. */
-function after(hours: readonly number[], before: readonly string[] = [], options: Options = {}) {
+function keptAfter(
+  hours: readonly number[],
+  before: readonly string[] = [],
+  options: Options = {},
+) {
   let names = [...before]
   for (const hour of hours) {
     const serial = (stored(names)[0]?.serial ?? 0) + 1
@@ -38,7 +42,7 @@ const hoursOf = (names: readonly string[]): number[] =>
     .map(({ takenAtMs }) => (takenAtMs - start) / 3_600_000)
     .reverse()
 
-const tenDays = after(range(0, 240))
+const tenDays = keptAfter(range(0, 240))
 const daily = [72, 96, 120, 144, 168, 192]
 
 it('keeps the newest 24, and the first of each of the last days', () => {
@@ -48,7 +52,7 @@ it('keeps the newest 24, and the first of each of the last days', () => {
 describe('the history is not pushed out', () => {
   it('by many backups in a row', () => {
     const burst = range(1, 101).map((place) => 239 + place / 400)
-    expect(hoursOf(after(burst, tenDays))).toEqual([
+    expect(hoursOf(keptAfter(burst, tenDays))).toEqual([
       ...daily,
       ...range(216, 240),
       ...burst.slice(-24),
@@ -61,21 +65,21 @@ describe('the history is not pushed out', () => {
     ['a year ahead', YEAR],
   ])('while the clock is %s', (_, error) => {
     const wrong = range(240 + error, 260 + error)
-    expect(hoursOf(after(wrong, tenDays))).toEqual(
+    expect(hoursOf(keptAfter(wrong, tenDays))).toEqual(
       expect.arrayContaining([...daily, 216, ...wrong]),
     )
   })
 
   it('by two machines whose clocks show different days', () => {
     const turns = range(240, 260).flatMap((hour) => [hour, hour + YEAR])
-    expect(hoursOf(after(turns, tenDays))).toEqual(expect.arrayContaining(daily.slice(1)))
+    expect(hoursOf(keptAfter(turns, tenDays))).toEqual(expect.arrayContaining(daily.slice(1)))
   })
 })
 
 it.each([YEAR, -YEAR])('deletes backups with a wrong date when their turn has come', (error) => {
-  const withWrong = after([240 + error, 241 + error], tenDays)
-  expect(hoursOf(after(range(242, 300), withWrong))).toContain(240 + error)
-  expect(hoursOf(after(range(242, 432), withWrong))).toEqual([
+  const withWrong = keptAfter([240 + error, 241 + error], tenDays)
+  expect(hoursOf(keptAfter(range(242, 300), withWrong))).toContain(240 + error)
+  expect(hoursOf(keptAfter(range(242, 432), withWrong))).toEqual([
     ...[264, 288, 312, 336, 360, 384],
     ...range(408, 432),
   ])
@@ -83,20 +87,22 @@ it.each([YEAR, -YEAR])('deletes backups with a wrong date when their turn has co
 
 it('treats backups without a serial as the oldest', () => {
   const unnumbered = [0, 24, YEAR].map((hour) => nameAt(hour, 0))
-  expect(after(range(48, 100), unnumbered).slice(0, 3)).toEqual(unnumbered)
-  expect(after(range(48, 240), unnumbered)).toHaveLength(tenDays.length)
+  expect(keptAfter(range(48, 100), unnumbered).slice(0, 3)).toEqual(unnumbered)
+  expect(keptAfter(range(48, 240), unnumbered)).toHaveLength(tenDays.length)
 })
 
 describe('the first backup of a stream', () => {
   it('stays as long as an older backup', () => {
-    const begun = after([245], after(range(240, 245), tenDays), { beginsStream: true })
-    expect(hoursOf(after(range(246, 408), begun)).slice(0, 3)).toEqual([240, 245, 264])
-    expect(hoursOf(after(range(246, 409), begun))[0]).toBe(264)
+    const begun = keptAfter([245], keptAfter(range(240, 245), tenDays), { beginsStream: true })
+    expect(hoursOf(keptAfter(range(246, 408), begun)).slice(0, 3)).toEqual([240, 245, 264])
+    expect(hoursOf(keptAfter(range(246, 409), begun))[0]).toBe(264)
   })
 
   it('is one of at most eight of its day', () => {
-    const loop = after(range(241, 261), after([240], tenDays), { beginsStream: true })
-    const ofDay = hoursOf(after(range(261, 300), loop)).filter((hour) => hour > 240 && hour < 264)
+    const loop = keptAfter(range(241, 261), keptAfter([240], tenDays), { beginsStream: true })
+    const ofDay = hoursOf(keptAfter(range(261, 300), loop)).filter(
+      (hour) => hour > 240 && hour < 264,
+    )
     expect(ofDay).toEqual([...range(241, 245), ...range(257, 261)])
   })
 })
@@ -108,7 +114,7 @@ it('never touches what is not of this marketplace, or is later than the latest',
     `old-${nameAt(2, 2)}`,
     'agora-monday.gz',
   ]
-  expect(after(range(0, 240), others).slice(0, others.length)).toEqual(others)
+  expect(keptAfter(range(0, 240), others).slice(0, others.length)).toEqual(others)
   const all = stored(range(1, 240).map((hour) => nameAt(hour, hour)))
   expect(surplusBackups(ownedAmong(all, nameAt(5, 5), []) as Owned, 1)).toEqual([])
 })
@@ -119,14 +125,14 @@ describe('the backups of a predecessor', () => {
   const left = (names: readonly string[]) => hoursOf(names.filter((name) => name.includes(ours)))
 
   it('go day by day', () => {
-    expect(left(after(range(240, 264), tenDays, restored))).toEqual(hoursOf(tenDays).slice(1))
-    expect(left(after(range(240, 384), tenDays, restored))).toEqual(range(216, 240))
-    expect(left(after(range(240, 385), tenDays, restored))).toEqual([])
+    expect(left(keptAfter(range(240, 264), tenDays, restored))).toEqual(hoursOf(tenDays).slice(1))
+    expect(left(keptAfter(range(240, 384), tenDays, restored))).toEqual(range(216, 240))
+    expect(left(keptAfter(range(240, 385), tenDays, restored))).toEqual([])
   })
 
   it.each([nameAt(3, 251), nameAt(240, 0)])('all stay if it has gone on with %s', (name) => {
     const names = [...tenDays, name]
-    expect(after(range(241, 500), names, restored).slice(0, names.length)).toEqual(names)
+    expect(keptAfter(range(241, 500), names, restored).slice(0, names.length)).toEqual(names)
   })
 })
 
