@@ -62,7 +62,7 @@ export function changesHandlers(options: ChangesOptions): Handlers {
       async ({ upTo, ...place }, { deadline }) => {
         // A replica that is behind may have an entry that its group has refused since.
         await log.barrier(deadline)
-        const found = await tail.files.read(place, upTo).catch(() => undefined)
+        const found = await tail.files.read(place, upTo)
         if (found !== undefined) return { lines: found.lines, ...found.next }
         const message = `This replica does not have the changes after ${place.after}`
         throw new AppError('UNAVAILABLE', { message })

@@ -31,7 +31,7 @@ async function replica({
   const isChange = (command: Entry) => !isGroupCommand(command)
   const options = { folder, part: 'shop', isChange, readCut: async () => noCut, logger: silent }
   const tail = await Tail.open({ ...options, maxBytes }, index)
-  onTestFinished(() => tail.files.close())
+  onTestFinished(() => tail.files.flush())
   const database = { index, endsAt: Infinity }
   const at = (index: number) => ({ index: index as LogIndex, context: undefined })
   const machine = tail.following({
@@ -51,7 +51,7 @@ async function replica({
         return { index: at(database.index + 1 + place).index, command, isRefused }
       }),
     )
-    return machine.apply(batch, at(database.index + indexes.length))
+    return machine.apply(batch, at(database.index + indexes.length)).then(() => tail.files.flush())
   }
   const read = async (after: number, upTo: number) => {
     const parts = []
@@ -151,9 +151,17 @@ it.each<[string, (one: Replica) => Promise<Replica>]>([
     },
   ],
   [
+    'a file is deleted',
+    async (one) => {
+      rmSync(join(one.folder, '1'))
+      await one.apply(change())
+      expect(await one.read(0, 2)).toBeUndefined()
+      return one
+    },
+  ],
+  [
     'its files cannot be written',
     async (one) => {
-      await one.tail.files.close()
       rmSync(one.folder, { recursive: true })
       await one.apply(change())
       return one

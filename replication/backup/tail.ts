@@ -74,7 +74,7 @@ export class Tail<C extends AnyCommand> {
   private constructor(options: TailOptions<C>, applied: number) {
     this.#options = options
     this.#applied = applied
-    this.files = new TailFiles(options.folder)
+    this.files = new TailFiles(options.folder, (error) => this.#giveUp(error))
   }
 
   /** `applied` is the position of the database. */
@@ -86,7 +86,7 @@ export class Tail<C extends AnyCommand> {
     await tail.#readCut()
     const count = (entry: TailEntry<C>, atMs: number): void =>
       tail.#count(entry, performance.now() - Math.max(0, Date.now() - atMs))
-    await tail.#orGiveUp(() => tail.files.load(applied, count))
+    await tail.files.load(applied, count).catch((error) => tail.#giveUp(error))
     if (tail.files.range === undefined) tail.#tallies = []
     return tail
   }
@@ -152,24 +152,27 @@ export class Tail<C extends AnyCommand> {
           0,
         )
         this.#hearOf(number)
-        const isKept = number > 0 || this.files.range !== undefined
-        // Beside the batch, so that a crash seldom leaves the database ahead of the tail.
-        const kept = isKept ? this.#orGiveUp(() => this.#keep(batch, upTo.index)) : undefined
-        const results = await stateMachine.apply(batch, upTo, positionAt).finally(() => kept)
+        // Before the batch, so that a crash leaves the database ahead of the tail only under load.
+        if (number > 0 || this.files.range !== undefined) this.#keep(batch, upTo.index)
+        const results = await stateMachine.apply(batch, upTo, positionAt)
         this.#applied = (await stateMachine.position()).index
-        if (number > 0) await this.#noteCuts(batch, results)
+        if (number > 0) this.#noteCuts(batch, results)
         return results
       },
     }
   }
 
-  async #keep(batch: readonly Ordered<C>[], upTo: number): Promise<void> {
+  #keep(batch: readonly Ordered<C>[], upTo: number): void {
     const { files } = this
     // The tail may have this entry from before it was refused, and nobody must apply it.
-    if (batch.some(({ isRefused }) => isRefused)) return await this.#clear()
-    if (files.range !== undefined && files.range.last < this.#applied) await this.#clear()
+    if (batch.some(({ isRefused }) => isRefused)) {
+      this.#giveUp(new Error('an entry was refused'))
+      return
+    }
+    if (files.range !== undefined && files.range.last < this.#applied) this.#clear()
     if (files.sizeBytes > (this.#options.maxBytes ?? usualMaxBytes)) {
-      throw new Error('the store is too far behind')
+      this.#giveUp(new Error('the store is too far behind'))
+      return
     }
     // A batch that has ended early comes again.
     const after = files.range?.last ?? this.#applied
@@ -178,7 +181,7 @@ export class Tail<C extends AnyCommand> {
       [],
     ])
     for (const { index, command } of batch) entries[index - after - 1]?.[1].push(command)
-    await files.append(entries)
+    files.append(entries)
     for (const entry of entries) this.#count(entry, performance.now())
   }
 
@@ -193,7 +196,7 @@ export class Tail<C extends AnyCommand> {
     this.#isTallyOpen = true
   }
 
-  async #noteCuts(batch: readonly Ordered<C>[], results: readonly AppliedResult[]): Promise<void> {
+  #noteCuts(batch: readonly Ordered<C>[], results: readonly AppliedResult[]): void {
     for (const [place, { outcome }] of results.entries()) {
       const { command } = batch[place] as Ordered<C>
       if (isCutCommand(command) && outcome.ok) this.#head = (outcome.value as CutRow).head
@@ -201,7 +204,7 @@ export class Tail<C extends AnyCommand> {
     if (this.#head === null) return
     const saved = this.#savedUpTo(this.#head)
     this.#tallies = this.#tallies.filter(({ lastIndex }) => lastIndex > saved)
-    await this.#orGiveUp(() => this.files.release(saved))
+    this.files.release(saved)
   }
 
   #savedUpTo({ positions }: Head): number {
@@ -219,18 +222,13 @@ export class Tail<C extends AnyCommand> {
     hearOfCut(number)
   }
 
-  async #clear(): Promise<void> {
+  #clear(): void {
     this.#tallies = []
-    await this.files.clear()
+    this.files.clear()
   }
 
-  /** Never rejects. */
-  async #orGiveUp(work: () => Promise<void>): Promise<void> {
-    try {
-      await work()
-    } catch (err) {
-      this.#options.logger.warn({ err }, 'this replica drops the changes that wait for the store')
-      await this.#clear().catch(() => undefined)
-    }
+  #giveUp(err: unknown): void {
+    this.#options.logger.warn({ err }, 'this replica drops the changes that wait for the store')
+    this.#clear()
   }
 }

@@ -277,7 +277,7 @@ async function openTail<Body extends { readonly type: string }, M>(
     },
     (await database.stateMachine.position()).index,
   )
-  stops.add(() => tail.files.close())
+  stops.add(() => tail.files.flush())
   return tail
 }
 

@@ -19,9 +19,8 @@ import type { BackupStore } from '../store/store.ts'
 import { Parts, unlessUpgrading } from './parts.ts'
 import { type Look, Sender } from './sender.ts'
 
-/** Between two rounds while people trade. So `restore --until` can stop about this exactly. */
-const BUSY_MS = 1_000
-const QUIET_MS = 2_000
+/** Between two rounds, each of which may take a cut. So `restore --until` can stop about this exactly. */
+const ROUND_MAX_MS = 2_000
 const storeRetries = { first: 1_000, max: 15_000 }
 /** A stop waits this long for the last piece. */
 const LAST_PIECE_MS = 3_000
@@ -48,9 +47,11 @@ export async function sendChanges(sending: Sending): Promise<void> {
   }
   signal.addEventListener('abort', endSoon, { once: true })
   const rounds = new Rounds(sending, ending.signal)
+  const roundMs = Math.min(ROUND_MAX_MS, config.changesMs / 4)
   let workedAtMs = performance.now()
   for (let isLast = false; !isLast && !ending.signal.aborted; ) {
     isLast = signal.aborted
+    const startedAtMs = performance.now()
     try {
       // A share that hangs does not follow the signal.
       await unlessAborted(rounds.next({ isLast }), ending.signal)
@@ -63,7 +64,7 @@ export async function sendChanges(sending: Sending): Promise<void> {
         onProblem(`Changes cannot be stored. ${hideSecrets(messageOf(error))}`)
       }
     }
-    await pause(rounds.waitMs, signal)
+    await pause(Math.max(0, startedAtMs + roundMs - performance.now()), signal)
   }
   clearTimeout(timer)
   rounds.disconnect()
@@ -91,13 +92,10 @@ class Rounds {
     return this.#failures > 0
   }
 
-  get waitMs(): number {
-    const isBusy = this.#sender?.isWaiting || performance.now() < this.#dueAtMs
-    return isBusy ? BUSY_MS : QUIET_MS
-  }
-
   async next({ isLast }: { readonly isLast: boolean }): Promise<void> {
     const { config, onLook } = this.#sending
+    // The rest of the time is for the next round, the upload, and an election just before it.
+    const nextAtMs = performance.now() + config.changesMs / 2
     const { sender, parts } = await this.#connect()
     const isDue = isLast || performance.now() >= this.#dueAtMs
     if (!sender.hasReadStore && !isDue) return
@@ -113,8 +111,6 @@ class Rounds {
     if (look !== undefined && !isLast) onLook(look, sender.marketplace)
     if (!sender.isWaiting) this.#failures = 0
     if (!sender.isWaiting || !isDue) return
-    // The other half is for the upload, and for a restart or an election just before it.
-    const nextAtMs = performance.now() + (config.changesMs - BUSY_MS) / 2
     while (sender.isWaiting) await this.#useStore(() => sender.send(parts, this.#signal))
     this.#dueAtMs = nextAtMs
   }
