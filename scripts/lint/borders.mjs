@@ -40,7 +40,11 @@ const marketplace = [
 ]
 const cluster = [...marketplace, 'operations/cluster']
 /** The payment service's own records, which only audits, backups and restores read. */
-const paymentLedger = ['payment-soap/ledger-copy', 'payment-soap/ledger-pages']
+const paymentLedger = [
+  'payment-soap/changes',
+  'payment-soap/ledger-copy',
+  'payment-soap/ledger-pages',
+]
 const recovery = [
   'operations/audit',
   'operations/backup',
