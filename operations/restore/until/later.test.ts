@@ -40,6 +40,7 @@ it('finds the later deletions, and tells those of operators from those of holder
           ...earlier,
           { ...action(2, 'buyer 2'), account_id: 2, note: 'Bo has phoned' },
           { ...action(3, 'marketplace', '(automatic)'), action: 'back up' },
+          { ...action(4, 'marketplace'), action: 'back up to the same disk' },
         ],
       },
     },

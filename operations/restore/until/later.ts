@@ -2,6 +2,7 @@
  * Compares the moment to which `--until` goes back with the end of the store. That finds what must
  * not be undone, or not in silence: payments, erasures, payouts, and ids that were given out.
  */
+import { backupAction } from '../../../db-customers/api.ts'
 import { automaticOperator } from '../../../office/work/audit-log.ts'
 import { subjectOf } from '../../../office/work/names.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
@@ -28,7 +29,7 @@ export type Later = {
   /** The orders that were open at the moment, each with only its later shipments. */
   readonly shipped: readonly Order[]
   readonly payouts: readonly LaterPayout[]
-  /** Oldest first. */
+  /** Oldest first, and without backups. */
   readonly actions: readonly Action[]
   /** The most ids that were given out of any one kind. */
   readonly idsGivenOut: number
@@ -72,6 +73,7 @@ function laterActions(moment: Facts, ends: readonly Facts[]): Action[] {
   const all = new Map(ends.flatMap(({ actions }) => actions.map((one) => [one.serial, one])))
   return [...all.values()]
     .filter(({ serial, operator }) => !known.has(serial) && operator !== automaticOperator)
+    .filter(({ action }) => !action.startsWith(backupAction))
     .sort((a, b) => a.serial - b.serial)
 }
 
