@@ -22,7 +22,7 @@ import { usualRules } from '../../../buyer/config.ts'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { type Manifest, seal, unseal } from '../../../operations/backup/sealed/archive.ts'
 import { createKeyFile, type OperatorKey } from '../../../operations/backup/sealed/keys.ts'
-import { backupName } from '../../../operations/backup/store/names.ts'
+import { backupName, backupsAmong, piecesPrefix } from '../../../operations/backup/store/names.ts'
 import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
 import { madeWith } from '../../../operations/cluster/directory/made-with.ts'
 import { runningProcesses, surroundingsOf } from '../../../operations/cluster/processes/running.ts'
@@ -55,7 +55,7 @@ let bought: { readonly token: string | undefined; readonly itemId: string; reado
 
 const stored = (): string[] =>
   readdirSync(store)
-    .filter((name) => name.endsWith('.tar.age'))
+    .filter((name) => name.startsWith('agora-') && name.endsWith('.tar.age'))
     .sort()
 const newest = (): string => stored().at(-1) ?? ''
 const filesIn = (folder: string): string[] =>
@@ -80,10 +80,17 @@ async function resealed(folder: string, change: (manifest: Manifest) => Manifest
   const plain = join(root, 'plain.gz')
   const source = { name: newest(), chunks: createReadStream(join(store, newest())) }
   const manifest = change(await unseal(source, key, plain))
-  const path = join(folder, backupName(manifest.marketplace, manifest.takenAt))
+  const path = join(folder, backupName(manifest.marketplace, manifest.takenAt, manifest.serial))
   await writeFile(path, seal(plain, manifest, key.machineKey))
   return path
 }
+
+/** As if it were taken now, after all changes. */
+const asNewest = (manifest: Manifest): Manifest => ({
+  ...manifest,
+  serial: manifest.serial + 1_000_000,
+  takenAt: new Date().toISOString(),
+})
 
 describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
   beforeAll(async () => {
@@ -150,7 +157,12 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     })
     const hasNote = (): boolean => readdirSync(store).some((name) => name.endsWith('.json'))
     await until(hasNote, 'the real marketplace has written what it writes within the hour')
-    const before = { env: old.readEnv(), files: filesIn(store) }
+    // The real marketplace may still be storing its last changes.
+    const ownChanges = piecesPrefix(
+      backupsAmong([{ name: newest(), sizeBytes: 0 }])[0]?.marketplace ?? '',
+    )
+    const files = (): string[] => filesIn(store).filter((name) => !name.startsWith(ownChanges))
+    const before = { env: old.readEnv(), files: files() }
     const { said } = await old.succeed([...restore, '--rehearse', file], reaching)
     expect(said).toMatch(/The audit has checked [1-9]\d* purchases.* no differences/)
 
@@ -172,7 +184,7 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     expect(directory.readSecret()).not.toBe(new ClusterDirectory(oldReport.dataDir).readSecret())
     await old.succeed(['down', ...flag])
     expect(calls).toBe(0)
-    expect({ env: old.readEnv(), files: filesIn(store) }).toEqual(before)
+    expect({ env: old.readEnv(), files: files() }).toEqual(before)
 
     expect((await old.run([...restore, '--rehearse'])).said).toContain('has an earlier rehearsal')
     await old.succeed(['down', '--purge', ...flag])
@@ -185,7 +197,8 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
   it('never touches a directory with data', async () => {
     const { code, said } = await old.run([...restore, '--yes'])
     expect([code, said]).toEqual([2, expect.stringContaining('has the data of a marketplace')])
-    await buyOne(oldReport, bought.itemId)
+    // No backup has this purchase, but the restore will.
+    bought = await buyOne(oldReport, bought.itemId)
     await old.succeed(['down'])
     rmSync(join(old.folder, 'rules.yaml'))
   })
@@ -210,10 +223,7 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     expect(existsSync(join(machine.folder, '.agora'))).toBe(false)
 
     const good = newest()
-    const cut = await resealed(store, (manifest) => ({
-      ...manifest,
-      takenAt: new Date().toISOString(),
-    }))
+    const cut = await resealed(store, asNewest)
     onTestFinished(() => rmSync(cut))
     writeFileSync(cut, readFileSync(cut).subarray(0, -20))
     expect(await refusal([...restore, '--yes'])).toMatch(
@@ -231,7 +241,7 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     const terminal = openTerminal(words, { environment: access })
     onTestFinished(terminal.close)
     expect(await terminal.see('stopped for good?')).toMatch(
-      /It was taken at .*, and has \d+ accounts/,
+      /It was taken at .*, and has \d+ accounts.*it goes up to .*, and has \d+ accounts/s,
     )
     terminal.type('\r')
     expect(await terminal.ended()).toBe(2)
@@ -278,10 +288,7 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     })
     expect([runningProcesses(directory), decrypted()]).toEqual([[], []])
 
-    const later = await resealed(store, (manifest) => ({
-      ...manifest,
-      takenAt: new Date().toISOString(),
-    }))
+    const later = await resealed(store, asNewest)
     const second = machine.start(words, access)
     const hasPayments = (): boolean =>
       existsSync(ledger) && readFileSync(ledger, 'utf8').includes(bought.id)
