@@ -110,7 +110,8 @@ const processName = '((customers|products\\d*|seller|buyer|(admin|order)-portal)
 /** What a cluster writes, beside its databases. The same folders may have files of others. */
 const clusterFile = new RegExp(
   `^((open-)?logs/${processName}\\.log(\\.\\d)?|drills/${processName}|payment/ledger\\.jsonl|` +
-    'automatic-backups/((state|store)\\.json|\\d+\\.gz.*)|(backups|notices|opening)\\.lock|' +
+    'automatic-backups/((state|store|predecessors)\\.json|(\\d+|changes)\\.gz.*)|' +
+    '(backups|notices|opening)\\.lock|' +
     'running-settings/[\\w.-]+\\.(json|request|answer)|' +
     '(currency|(known-)?members|notices|public|trial)\\.json|has-database-(customers|products\\d*)|' +
     'undone\\.txt|' +
