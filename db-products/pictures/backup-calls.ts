@@ -121,7 +121,7 @@ export const pictureBackupCalls = {
     }),
     async answer({ bytes }, source, { pictures }) {
       const [row] = await findRows(source, pictureObjects, [{ hash: sha256(bytes) }])
-      if (row !== undefined) await pictures.bucket.put(pictures.keyOf(row), bytes, row.type)
+      if (row !== undefined) await pictures.bucket.put(pictures.keyOf(row), bytes)
       return {}
     },
   }),

@@ -136,7 +136,7 @@ async function copyPictures(
   const sound = rows.filter(({ hash, bytes }) => sha256(bytes) === hash)
   const copies = sound.map(async ({ hash, type, bytes }) => {
     const name = { hash, generation: request.generation }
-    await bucket.put(store.keyOf(name), Buffer.from(bytes), type)
+    await bucket.put(store.keyOf(name), Buffer.from(bytes))
     const found = await store.read(name)
     if (typeof found !== 'string') return { hash, type }
     throw storeError(`The object ${store.keyOf(name)} is ${found} right after it was written`)

@@ -67,7 +67,7 @@ const noticeText = Buffer.from('A marketplace that was restored uses the picture
 /** After a restore: keeps the original, should it run again, from pruning what it no longer uses. */
 export async function announceRestore(store: PictureStore, source: ReadSource): Promise<void> {
   const [row] = await findRows(source, pictureGeneration, [theOne])
-  const put = (owner: string) => store.bucket.put(noticeKey(store, owner), noticeText, 'text/plain')
+  const put = (owner: string) => store.bucket.put(noticeKey(store, owner), noticeText)
   await Promise.all(row?.inherited.map(put) ?? [])
 }
 

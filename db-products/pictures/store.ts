@@ -132,7 +132,7 @@ export class PictureStore {
     const bytes = Buffer.from(base64, 'base64')
     if (!writes) return { hash, type, sizeBytes: bytes.length, generation: NO_OBJECT }
     const generation = this.#generation ?? (await this.#askGeneration(deadline))
-    await this.bucket.put(this.keyOf({ hash, generation }), bytes, type)
+    await this.bucket.put(this.keyOf({ hash, generation }), bytes)
     return { hash, type, sizeBytes: bytes.length, generation }
   }
 

@@ -8,7 +8,6 @@ import { ConfigError, ConfigReader } from '../../platform/config-reader.ts'
 import { shellWord } from '../../platform/postgres/processes.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { say } from '../../roles/cli/output.ts'
 import { requireStore } from './find.ts'
 import { listBackups } from './list.ts'
 import { restoreSealed } from './restore-sealed.ts'
@@ -59,5 +58,5 @@ function configuredStore(): BackupStore | undefined {
   const read = new ConfigReader(processEnvironment())
   const { store } = storeConfig(read)
   if (read.problems().length > 0) throw new ConfigError(read.problems())
-  return store && openStoreToRestore(store, { warn: (sentence) => say(`warning: ${sentence}`) })
+  return store && openStoreToRestore(store)
 }

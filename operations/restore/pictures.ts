@@ -13,7 +13,7 @@ import { say } from '../../roles/cli/output.ts'
 import type { Totals } from '../backup/file.ts'
 import { neededPictures, type PictureGroup } from '../backup/pictures/groups.ts'
 import { type Copies, copiesIn } from '../backup/pictures/sealed.ts'
-import { openStore } from '../backup/store/open.ts'
+import { openStoreToRestore } from '../backup/store/open.ts'
 
 /** `key`: if the backup is encrypted. `store` defaults to that in the backup's settings. */
 export type PictureSource = { readonly [Name in keyof Copies]?: Copies[Name] | undefined }
@@ -30,7 +30,7 @@ export async function restorePictures(
   const tables = Object.entries(totals)
   if (!tables.some(([table, rows]) => table.endsWith('.picture_objects') && rows > 0)) return
   const { backups } = cluster.config
-  const { key, store = backups && openStore(backups.store) } = source
+  const { key, store = backups && openStoreToRestore(backups.store) } = source
   const copies = store && key && { store, key }
   const rehearses = isRehearsal(cluster.directory)
   let count = 0

@@ -33,7 +33,7 @@ it('signs with the given keys, and follows no redirect', async () => {
     asked.push(`${url} ${headers.authorization}`)
     response.writeHead(307, { location: '/elsewhere' }).end()
   })
-  await expect(bucket.put('a', Buffer.from('a'), 'image/png')).rejects.toThrow('307')
+  await expect(bucket.put('a', Buffer.from('a'))).rejects.toThrow('307')
   expect(asked).toEqual([expect.stringMatching(/^\/pictures\/a \S+ Credential=me\/\d+\/here\/s3/)])
 })
 
@@ -43,7 +43,7 @@ it('sends the checksum of a picture, and no header that Ceph wants signed and is
     sent = headers
     response.end()
   })
-  await bucket.put('a', Buffer.from('a'), 'image/png')
+  await bucket.put('a', Buffer.from('a'))
   expect(sent['content-md5']).toBe('DMF1ucDxtqgxw5niaXcmYQ==')
   expect(unsignedAmong(sent)).toEqual([])
 })

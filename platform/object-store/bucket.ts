@@ -19,7 +19,7 @@ export type Urgency = { readonly isUrgent?: boolean }
 
 /** All methods reject with a `storeError`. */
 export type Bucket = {
-  put(key: string, bytes: Buffer, type: string): Promise<void>
+  put(key: string, bytes: Buffer): Promise<void>
   /** Its first `bytesMax` bytes. Undefined: the bucket has no such object. */
   read(key: string, bytesMax: number, options?: Urgency): Promise<Buffer | undefined>
   /** The next keys after `after`, in their order. Fewer than `limit` are the last. */

@@ -1,4 +1,5 @@
 /** Opens the store that the settings name. */
+import { say } from '../../../roles/cli/output.ts'
 import type { StoreConfig } from '../../cluster/config/backups.ts'
 import { openBucketStore } from './bucket.ts'
 import { openFolderStore } from './folder.ts'
@@ -15,7 +16,7 @@ export function openStore(config: StoreConfig, signal?: AbortSignal): BackupStor
 /** Also has the files that a bucket still keeps after they were deleted or overwritten. */
 export function openStoreToRestore(
   config: StoreConfig,
-  options: Parameters<typeof openOldestVersions>[1],
+  options: Parameters<typeof openOldestVersions>[1] = { warn: (text) => say(`warning: ${text}`) },
 ): BackupStore {
   return config.kind === 'bucket'
     ? openOldestVersions(config.bucket, options)

@@ -1,7 +1,7 @@
 /**
  * A bucket as a restore sees it. Under an object lock, a delete only adds a marker, and an overwrite
  * adds a version. Both hide what the marketplace has stored, so this reads the oldest version of each
- * name, and ignores the markers. See decision 87.
+ * name, and ignores the markers. See decision 85.
  */
 import type { S3mini } from 's3mini'
 import { isDenied } from '../../../platform/object-store/check.ts'

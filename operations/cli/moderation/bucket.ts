@@ -13,7 +13,7 @@ import {
 } from '../../../office/work/bucket.ts'
 import { copiesIn } from '../../backup/pictures/sealed.ts'
 import { readKeyFile } from '../../backup/sealed/keys.ts'
-import { openStore } from '../../backup/store/open.ts'
+import { openStoreToRestore } from '../../backup/store/open.ts'
 import type { Connection } from '../connection.ts'
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
@@ -66,7 +66,10 @@ async function copiesFor({ cluster, call }: Connection, keyFile: string) {
         'is set here. Run this on a machine that makes backups.',
     )
   }
-  return await copiesIn({ store: openStore(backups.store), key }, call().office.productGroups)
+  return await copiesIn(
+    { store: openStoreToRestore(backups.store), key },
+    call().office.productGroups,
+  )
 }
 
 const remedy = `To free it, ${expireOldVersions}.`

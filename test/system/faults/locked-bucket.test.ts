@@ -3,6 +3,7 @@
  * and delete all of them. The tests go on with the same bucket, in order.
  */
 import { randomBytes } from 'node:crypto'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -94,7 +95,10 @@ describe('a locked bucket', needs(linux, program('minio'), program('mc')), () =>
   }
 
   afterAll(async () => {
-    for (const machine of machines) await machine.run(['down', '--purge'])
+    for (const machine of machines) {
+      for (const dataDir of ['.agora', '.agora-rehearsal'])
+        await machine.run(['down', '--purge', '--data-dir', dataDir])
+    }
     await minio?.stop()
   })
 
@@ -133,6 +137,8 @@ describe('a locked bucket', needs(linux, program('minio'), program('mc')), () =>
 
     const fresh = newMachine({ ...settingsFor('BACKUP_S3', bucket) })
     expect((await fresh.succeed([...restore, '--list'])).out).toContain(newest?.name)
+    const rehearsal = await fresh.succeed([...restore, '--rehearse'])
+    expect(rehearsal.out + rehearsal.said).toContain(newest?.name)
     // The purchase is only in the changes after this one.
     await fresh.succeed([...restore, `${earlier?.name}`, '--until', 'now', '--yes'])
     const { buyers } = await fresh.up()
@@ -144,18 +150,16 @@ describe('a locked bucket', needs(linux, program('minio'), program('mc')), () =>
   })
 
   it('can be rewound into a folder, which has nothing that was added later', async () => {
+    const added = backupName('0123456789ab', new Date().toISOString(), 1)
+    await put(store, added, randomBytes(100))
     const folder = join(root, 'before')
     await minio.mc('cp', '--recursive', '--rewind', breakInAt, 'store/backups/', `${folder}/`)
+    expect(readdirSync(folder)).not.toContain(added)
     const fresh = newMachine({ ...settingsFor('BACKUP_S3', bucket) })
-    const access = { BACKUP_S3_URL: '', BACKUP_DIR: folder }
-    const { backups } = JSON.parse(
-      (await fresh.succeed([...restore, '--list', '--json'], access)).out,
-    )
-    expect(backups[0].problem).toBeNull()
-    expect(backups.filter(({ takenAt }: { takenAt: string }) => takenAt > breakInAt)).toEqual([])
+    await fresh.succeed([...restore, '--yes'], { BACKUP_S3_URL: '', BACKUP_DIR: folder })
   })
 
-  it('tells a restore and doctor which rights plain keys lack', async () => {
+  it('lets doctor tell which rights plain keys lack', async () => {
     const plain = { ...bucket, ...(await minio.addKeys(policyAllowing(...plainRights))) }
     expect(await examined(plain)).toEqual([
       'ok: its object lock is unknown without s3:GetBucketObjectLockConfiguration',

@@ -116,7 +116,7 @@ for (const [kind, { programs, start }] of Object.entries(localStores)) {
         const bucket = openBucket(await newBucket(), 60_000)
         const bytes = randomBytes(300_000)
         for (const key of ['products/a', 'products/b', 'products/c', 'products2/a']) {
-          await bucket.put(key, bytes, 'image/png')
+          await bucket.put(key, bytes)
         }
         expect((await bucket.read('products/a', 500_000))?.equals(bytes)).toBe(true)
         expect(await bucket.read('products/a', 10)).toEqual(bytes.subarray(0, 10))
