@@ -1,16 +1,9 @@
 /** The operator's checks after a restore: the audit, and the payments that have lost their purchase. */
 import type { PurchaseBody } from '../../../buyer/api.ts'
+import type { LostPaymentBody } from '../../../office/api/money/lost-payments.ts'
 import type { AuditReport } from '../../../operations/audit/audit.ts'
 import type { BookedPayment } from '../../stripe/account.ts'
 import type { Victim } from './victim.ts'
-
-/** What the drill reads of an item of `./agora lost-payments --json`. */
-type LostPaymentBody = {
-  readonly id: string
-  readonly kind: 'payment' | 'second_payment' | 'refund'
-  readonly amount: { readonly amount: number }
-  readonly shares: readonly unknown[] | null
-}
 
 /** Empty: the audit is clean, and has skipped nothing. */
 export async function auditProblems(victim: Victim): Promise<string[]> {

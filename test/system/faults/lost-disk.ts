@@ -13,7 +13,7 @@ export function runDrill(
 ): Promise<{ readonly code: number | null; readonly said: string }> {
   const words = [assetPath('dist/test/drills/lost-disk/main.js'), ...flags.split(' '), ...more]
   return new Promise((resolve) => {
-    const child = execFile(process.execPath, [...words, '--seed', '1'], (_, stdout, stderr) =>
+    const child = execFile(process.execPath, [...words, '--seed', '3'], (_, stdout, stderr) =>
       resolve({ code: child.exitCode, said: stdout + stderr }),
     )
     onTestFinished(() => void child.kill())
