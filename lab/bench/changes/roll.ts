@@ -43,4 +43,4 @@ const outcome: Outcome = {
   tookMs: performance.now() - startedAtMs,
   ownMiB: readResidentMiB(process.pid).peak,
 }
-console.log(JSON.stringify(outcome))
+process.stdout.write(JSON.stringify(outcome))

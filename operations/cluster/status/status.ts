@@ -20,7 +20,6 @@ import {
 import { type Probe, probe } from '../processes/readiness.ts'
 import { isPaused, runningParts, runningProcesses } from '../processes/running.ts'
 import { readGroup, type ReplicaRole } from './group-status.ts'
-import type { AtRisk } from './unsaved.ts'
 import { lastFatalError } from '../processes/last-error.ts'
 
 export type Warning = {
@@ -37,6 +36,20 @@ export type Warning = {
     | 'settings'
   readonly found: string
   readonly advice: string
+}
+
+/** What a restore of the whole marketplace would lose right now. */
+export type AtRisk = {
+  /** Null: no changes follow the last backup, so all since then is at risk. */
+  readonly changes: number | null
+  /** The age of the oldest of them, or of that backup. 0 without changes. */
+  readonly sinceMs: number
+  /** False: there may be more changes, because no member of some group can count its own. */
+  readonly isExact: boolean
+  /** False: the store can take further changes only after a full backup. */
+  readonly hasBackup: boolean
+  /** Those of a bucket. Only the machine that sends them knows of any. */
+  readonly pictures: number
 }
 
 export type ProcessStatus = {

@@ -8,21 +8,7 @@ import type { Unsaved } from '../../../replication/backup/tail.ts'
 import { formatAge, formatDuration } from '../format.ts'
 import { isDatabaseGroup, serviceOf } from '../plan.ts'
 import type { BackupsState } from './backups-state.ts'
-import type { ProcessStatus, Warning } from './status.ts'
-
-/** Of the whole marketplace. */
-export type AtRisk = {
-  /** Null: no changes follow the last backup, so all since then is at risk. */
-  readonly changes: number | null
-  /** The age of the oldest of them, or of that backup. 0 without changes. */
-  readonly sinceMs: number
-  /** False: there may be more changes, because no member of some group can count its own. */
-  readonly isExact: boolean
-  /** False: the store can take further changes only after a full backup. */
-  readonly hasBackup: boolean
-  /** Those of a bucket. Only the machine that sends them knows of any. */
-  readonly pictures: number
-}
+import type { AtRisk, ProcessStatus, Warning } from './status.ts'
 
 export type Sending = {
   /** BACKUP_CHANGES_SECONDS */
