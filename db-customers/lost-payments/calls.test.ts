@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import type { PurchaseId } from '../../common/ids.ts'
 import type { LostState } from '../../common/lost-payments.ts'
-import { World } from '../world.fixture.ts'
+import { openPurchase, World } from '../world.fixture.ts'
 import type { LostPaymentRow } from './tables.ts'
 
 let world: World
@@ -43,3 +43,19 @@ it.each([
   await world.open('a', 'p1')
   expect(await world.codeOf(step('open', 'refunding'))).toBe(code)
 })
+
+it.each([
+  ['keeping', 'kept', 'CART_CHANGED'],
+  ['refunding', 'refunded', 'ok'],
+] as const)(
+  'while %s it, the same purchase cannot be opened; once %s: %s',
+  async (to, end, code) => {
+    await record(900)
+    await world.must(step('open', to))
+    await world.shopper('a')
+    await world.put('a', '3-1')
+    expect(await world.codeOf(openPurchase('a', 'p1'))).toBe('CART_CHANGED')
+    await world.must(step(to, end))
+    expect(await world.codeOf(openPurchase('a', 'p1'))).toBe(code)
+  },
+)

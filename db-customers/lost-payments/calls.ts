@@ -15,6 +15,7 @@ import {
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
+import { counters } from '../../replication/state-machine/counters.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type {
@@ -24,6 +25,7 @@ import type {
 } from '../gen/index.ts'
 import { purchases } from '../purchases/tables.ts'
 import { refunds } from '../refunds/tables.ts'
+import { anyDecided } from './repeats.ts'
 import { type LostPaymentRow, lostPayments } from './tables.ts'
 
 const nextStates: Readonly<Record<LostState, readonly LostState[]>> = {
@@ -171,6 +173,7 @@ async function advance(
     const message = `${id} is on record again, so nothing is left to decide.`
     return refuse('ILLEGAL_TRANSITION', { message })
   }
+  if (decisions.includes(to)) tables.put(counters, { ...anyDecided, value: 1 })
   const row = {
     ...before,
     state: to,

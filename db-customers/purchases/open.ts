@@ -22,6 +22,8 @@ import { carts } from '../carts/tables.ts'
 import { cartVersion } from '../carts/version.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
+import { anyDecided, hasDecisions, refuseIfDecided } from '../lost-payments/repeats.ts'
+import { lostPayments } from '../lost-payments/tables.ts'
 import { accountKey, addressKey, countPurchase } from '../screening/activity.ts'
 import { activity } from '../screening/tables.ts'
 import { recordActivity } from '../sessions/idle.ts'
@@ -102,12 +104,12 @@ export const openCalls = {
 function prefetch(body: Opening, keys: RowKeys): void {
   prefetchSession(body, keys)
   keys.addNew(purchases, { id: body.purchaseId })
-  keys.add(counters, { name: 'purchase' })
+  keys.add(counters, { name: 'purchase' }, anyDecided)
   if (body.address) keys.add(activity, addressKey(body.address))
 }
 
 async function prefetchFound(
-  { tokenHash }: Opening,
+  { tokenHash, purchaseId }: Opening,
   keys: RowKeys,
   tables: Pick<TableSession, 'get'>,
 ): Promise<void> {
@@ -115,6 +117,7 @@ async function prefetchFound(
   if (session === undefined) return
   prefetchAccount(session.role, session.account_id, keys)
   keys.add(activity, accountKey(session.account_id))
+  if (await hasDecisions(tables)) keys.add(lostPayments, { id: purchaseId })
   const { addressId } = (await tables.get(carts, { token_hash: tokenHash }))?.delivery ?? {}
   if (addressId) keys.add(addresses, { id: addressId })
 }
@@ -158,6 +161,8 @@ async function openPurchase(
       message: 'This purchase id is in use; generate another one',
     })
   }
+  const decided = await refuseIfDecided(purchaseId, tables)
+  if (decided) return decided
   if ('provider' in body) {
     const wanted = { ...body, buyerId: found.value.account_id, lines }
     const counted = await countAsUnpaid(wanted, tables, groupTimeMs)
