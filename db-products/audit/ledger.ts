@@ -24,7 +24,7 @@ export const entries: View = {
   },
 }
 
-/** That of lost payments which were kept. They have no order. */
+/** A lost payment that the operator keeps has no order, so its commission is only in the ledger. */
 const commissionWithoutOrder = sumOf(
   "(change ->> 'commission')::bigint",
   `state.ledger WHERE seller_id = asked.key AND order_id IS NULL

@@ -60,7 +60,10 @@ async function see(call: OfficeCall, lost: LostPayment, failure?: string): Promi
   }
 }
 
-/** It has no shares if one of its sellers is lost, too. Test money never reaches a real balance. */
+/**
+ * Who gets what if the operator keeps this payment. If a seller's account is lost, too, she must name
+ * the sellers herself. Once the marketplace has real money, nobody is credited with a test payment.
+ */
 export async function planFor(call: OfficeCall, { lost, details }: Followed): Promise<Plan> {
   if (lost.kind === 'refund') return nothingToCredit
   if (
