@@ -105,12 +105,25 @@ export const officeStory = story({
       lines: times(CART_LINES_MAX, () => ({ ...units, sender, price: amount })),
       postage: times(CART_LINES_MAX, () => ({ sender, amount })),
     }
+    const left = { amountLeft: amount }
     const lost = { id, kind: 'payment', purchaseId: letters(64), checkoutId: id, refundId: id }
-    await group.check('small', 'recordLostPayment', { ...lost, amount, amountLeft: amount, booked })
+    await group.check('small', 'recordLostPayment', {
+      ...lost,
+      ...left,
+      amount,
+      chargedAtMs: 1,
+      booked,
+    })
     const credits = times(2 * CART_LINES_MAX, (sellerId) => {
       return { sellerId, goods: amount, postage: amount, lines: sellerId % 2 ? [units] : [] }
     })
-    await group.check('small', 'advanceLostPayment', { id, from: 'open', to: 'keeping', credits })
+    await group.check('small', 'advanceLostPayment', {
+      id,
+      ...left,
+      from: 'open',
+      to: 'keeping',
+      credits,
+    })
 
     const item = { itemId: '99-1' }
     await group.check('small', 'reportItem', { ...(await logIn(group)), ...item, reason })

@@ -40,7 +40,7 @@ export const ledgerStory = story({
     await addDetails(group)
     const lines = times(LINES, (serial) => ({ itemId: idOf(serial), quantity: 1 }))
     const kept = { paymentId: letters(255), purchaseId: newId(), mode: 'test', goods: 1, lines }
-    await group.check('large', 'creditLostPayment', { sellerId, ...kept })
+    await group.check('large', 'creditLostPayment', { sellerId, ...kept, postage: 1 })
     for (const table of [payees, balances]) {
       await group.copyRow(table, 600, { seller_id: 'seller_id + n' })
     }
