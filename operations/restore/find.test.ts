@@ -2,6 +2,7 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { writePiece } from '../backup/changes/pieces.fixture.ts'
 import { sealPiece } from '../backup/changes/piece.ts'
 import { seal } from '../backup/sealed/archive.ts'
 import { newKey, type OperatorKey } from '../backup/sealed/keys.ts'
@@ -185,12 +186,17 @@ describe('within a marketplace, the newest', () => {
     expect(await chosen()).toBe(newest)
   })
 
-  it('has a serial rather than none, unless the groups were not upgraded yet', async () => {
-    const unnumbered = await put(30, { purchases: 5 })
-    await put(8, { serial: 1, lineage: [], purchases: 4 })
-    expect(await chosen()).toBe(unnumbered)
-    const upgraded = await put(9, { serial: 2, purchases: 4 })
-    expect(await chosen()).toBe(upgraded)
+  it('may be one that a supervisor of 0.5.0 has taken after a backup with a serial', async () => {
+    const numbered = await put(9, { serial: 2, purchases: 4 })
+    await put(8, { purchases: 4 })
+    await put(YEAR, { purchases: 4 })
+    expect(await chosen()).toBe(numbered)
+    const later = await put(30, { purchases: 5 })
+    expect(await chosen()).toBe(later)
+    const cuts = [{ atMs: Date.parse(at(31)), positions: {} }]
+    const piece = { marketplace: first, serial: 3, stream: 2, previous: 2, from: {}, cuts }
+    await writePiece(folder, key.machineKey, { ...piece, changeAt: () => undefined })
+    expect(await chosen()).toBe(numbered)
   })
 
   it.each([

@@ -77,10 +77,14 @@ export async function readHistories(store: BackupStore, key: OperatorKey): Promi
   const open: OpenHistory[] = []
   const closed: History[] = []
   for (const [marketplace, all] of groupBy(examined, (one) => one.marketplace)) {
-    const backups = inTrueOrder(all)
+    const top = all.filter(({ serial, found }) => serial > 0 && found).sort(bySerial)[0]
+    const endOfTop = top?.found && (await endAfter(top.found, store, key))
+    const backups = inTrueOrder(all, endOfTop)
     const newest = backups.find(({ found }) => found)?.found
-    if (newest === undefined) closed.push({ marketplace, backups })
-    else open.push({ marketplace, backups, newest, end: await endAfter(newest, store, key) })
+    const known = newest === top?.found ? endOfTop : undefined
+    const end = newest && (known ?? (await endAfter(newest, store, key)))
+    if (newest === undefined || end === undefined) closed.push({ marketplace, backups })
+    else open.push({ marketplace, backups, newest, end })
   }
   return { open, closed }
 }
@@ -114,9 +118,14 @@ function asProblem(error: unknown): Problem {
   throw error
 }
 
-/** By serial. Backups without one go by their totals, and by time only where those are equal. */
-function inTrueOrder(backups: readonly Examined[]): Examined[] {
-  const numbered = backups.filter(({ serial }) => serial > 0).sort((a, b) => b.serial - a.serial)
+const bySerial = (a: Examined, b: Examined): number => b.serial - a.serial
+
+/**
+ * By serial. Backups without one go by their totals, and by time only where those are equal. `end`
+ * is that of the backup with the highest serial that opens.
+ */
+function inTrueOrder(backups: readonly Examined[], end: End | undefined): Examined[] {
+  const numbered = backups.filter(({ serial }) => serial > 0).sort(bySerial)
   const others = backups.filter(({ serial }) => serial === 0)
   // One that does not open may have as much as any backup that is dated before it.
   const growthOf = (one: Examined): readonly number[] =>
@@ -130,10 +139,15 @@ function inTrueOrder(backups: readonly Examined[]): Examined[] {
   const newerFirst = (a: Examined, b: Examined): number =>
     higherFirst([...growthOf(a), a.takenAtMs], [...growthOf(b), b.takenAtMs])
   const sorted = [...others].sort(newerFirst)
-  // Until the groups are upgraded they have no lineage, and a machine with 0.5.0 may take a backup.
   const top = numbered.find(({ found }) => found)
-  const isUpgrading = top?.found?.manifest.lineage.length === 0
-  const later = isUpgrading ? sorted.filter((one) => newerFirst(one, top) < 0) : []
+  // A supervisor of 0.5.0 goes on taking backups after an upgrade, until it is restarted.
+  const isLater = (one: Examined): boolean => {
+    if (top === undefined || end === undefined || newerFirst(one, top) >= 0) return false
+    const hasMore = higherFirst(growthOf(one), growthOf(top)) < 0
+    if (end.serial === top.serial) return hasMore || one.takenAtMs <= Date.now()
+    return hasMore && one.takenAtMs > end.atMs
+  }
+  const later = sorted.filter(isLater)
   const damaged = numbered.slice(0, top && numbered.indexOf(top))
   return [...new Set([...damaged, ...later, ...numbered, ...sorted])]
 }
