@@ -8,6 +8,8 @@ import { jsonIn } from '../../common/json.ts'
 
 /** Once a file has this size, the next begins. */
 const fileBytes = 256 * 1024
+/** Up to this number, a file also begins at each cut. */
+const FEW_FILES = 64
 const answerMaxBytes = 2 ** 20
 /** After a write, further entries wait this long. A write for each batch would cost 3 % of a checkout. */
 const GATHER_MS = 100
@@ -69,11 +71,15 @@ export class TailFiles<C> {
     if (this.range?.last !== applied) this.clear()
   }
 
-  /** The entries must follow the last one. */
-  append(entries: readonly TailEntry<C>[]): void {
+  /**
+   * The entries must follow the last one. `isAfterCut`: the store may get all earlier ones without
+   * these, and personal data should then not stay here.
+   */
+  append(entries: readonly TailEntry<C>[], { isAfterCut }: { readonly isAfterCut: boolean }): void {
     const [first] = entries[0] ?? []
     if (first === undefined) return
-    if ((this.#files.at(-1)?.sizeBytes ?? Infinity) >= fileBytes) this.#files.push(emptyFile(first))
+    const isFull = (this.#files.at(-1)?.sizeBytes ?? Infinity) >= fileBytes
+    if (isFull || (isAfterCut && this.#files.length < FEW_FILES)) this.#files.push(emptyFile(first))
     const file = this.#files.at(-1) as File
     const bytes = Buffer.from(entries.map((entry) => `${JSON.stringify(entry)}\n`).join(''))
     file.unwritten.push(bytes)

@@ -1,6 +1,6 @@
-import { appendFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { succeed } from '../../common/errors.ts'
 import { latestCut } from '../../platform/rpc/cut-number.ts'
 import { silent } from '../../platform/testing/log.ts'
@@ -101,7 +101,17 @@ it('gives out a line of several megabytes in parts, and deletes what the store h
   await apply(change('last'))
   expect((await texts(1, 5))?.map((text) => text?.length)).toEqual([1_500_000, 4, 1_500_000, 4])
   await apply(saved(4))
-  expect(readdirSync(folder)).toEqual(['5'])
+  expect(readdirSync(folder)).toEqual(['5', '6'])
+})
+
+it('keeps nothing that the store has, however little it is', async () => {
+  const { apply, folder } = await replica()
+  await apply(cutCommand(1))
+  await apply(change('12 Elm Street'), cutCommand(2), clock)
+  const kept = () => readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'))
+  expect(String(kept())).toContain('Elm')
+  await apply(saved(2))
+  expect(String(kept())).not.toContain('Elm')
 })
 
 it('has each entry once if a batch ends early and comes again', async () => {
@@ -147,6 +157,14 @@ it.each<[string, (one: Replica) => Promise<Replica>]>([
     async (one) => {
       await one.apply(change('x'.repeat(2_000)))
       await one.apply(change())
+      return one
+    },
+  ],
+  [
+    'no cut is taken for days',
+    async (one) => {
+      const later = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 3 * 86_400_000)
+      await one.apply(clock).finally(() => later.mockRestore())
       return one
     },
   ],

@@ -13,6 +13,8 @@ import { type TailEntry, TailFiles } from './tail-files.ts'
 
 /** Some 40,000 purchases, or 180 of the largest pictures. */
 const usualMaxBytes = 128 * 2 ** 20
+/** Each backup takes a cut, so after this long without one, nobody will ask for the tail. */
+const UNUSED_MAX_MS = 2 * 86_400_000
 
 type AnyCommand = Command<{ readonly type: string }>
 
@@ -66,6 +68,7 @@ export class Tail<C extends AnyCommand> {
   readonly #options: TailOptions<C>
   /** Of the latest cut in the log. */
   #number = 0
+  #cutAtMs = performance.now()
   #head: Head | null = null
   #applied: number
   #tallies: Tally[] = []
@@ -152,7 +155,7 @@ export class Tail<C extends AnyCommand> {
           0,
         )
         this.#hearOf(number)
-        // Before the batch, so that a crash leaves the database ahead of the tail only under load.
+        // Before the batch, because a tail that ends before the database is dropped at a start.
         if (number > 0 || this.files.range !== undefined) this.#keep(batch, upTo.index)
         const results = await stateMachine.apply(batch, upTo, positionAt)
         this.#applied = (await stateMachine.position()).index
@@ -170,7 +173,8 @@ export class Tail<C extends AnyCommand> {
       return
     }
     if (files.range !== undefined && files.range.last < this.#applied) this.#clear()
-    if (files.sizeBytes > (this.#options.maxBytes ?? usualMaxBytes)) {
+    const isUnused = performance.now() - this.#cutAtMs > UNUSED_MAX_MS
+    if (isUnused || files.sizeBytes > (this.#options.maxBytes ?? usualMaxBytes)) {
       this.#giveUp(new Error('the store is too far behind'))
       return
     }
@@ -181,12 +185,15 @@ export class Tail<C extends AnyCommand> {
       [],
     ])
     for (const { index, command } of batch) entries[index - after - 1]?.[1].push(command)
-    files.append(entries)
+    const cutAt = entries.findIndex(hasCut)
+    files.append(entries.slice(0, cutAt < 0 ? undefined : cutAt), { isAfterCut: false })
+    if (cutAt >= 0) files.append(entries.slice(cutAt), { isAfterCut: true })
     for (const entry of entries) this.#count(entry, performance.now())
   }
 
-  #count([index, commands]: TailEntry<C>, atMs: number): void {
-    if (commands.some(({ request }) => request.cut !== undefined)) this.#isTallyOpen = false
+  #count(entry: TailEntry<C>, atMs: number): void {
+    const [index, commands] = entry
+    if (hasCut(entry)) this.#isTallyOpen = false
     const changes = commands.filter(this.#options.isChange).length
     if (changes === 0) return
     const open = this.#isTallyOpen ? this.#tallies.at(-1) : undefined
@@ -219,6 +226,7 @@ export class Tail<C extends AnyCommand> {
 
   #hearOf(number: number): void {
     this.#number = Math.max(this.#number, number)
+    if (number > 0) this.#cutAtMs = performance.now()
     hearOfCut(number)
   }
 
@@ -231,4 +239,8 @@ export class Tail<C extends AnyCommand> {
     this.#options.logger.warn({ err }, 'this replica drops the changes that wait for the store')
     this.#clear()
   }
+}
+
+function hasCut([, commands]: TailEntry<AnyCommand>): boolean {
+  return commands.some(({ request }) => request.cut !== undefined)
 }
