@@ -87,6 +87,7 @@ async function takeInTurn(duty: Duty): Promise<void> {
   const { config, store, signal, wish, report } = duty
   let failures = 0
   let last = notYet(config)
+  let isEarly = false
   while (!signal.aborted) {
     const setting = { cluster: duty.cluster(), config, store, signal }
     try {
@@ -109,20 +110,17 @@ async function takeInTurn(duty: Duty): Promise<void> {
     report({ intervalMs, tookMs, problem, isOnDataDisk })
     const endAtMs = performance.now() + waitMs
     // Until a backup is stored, every change is at risk. But each try pauses the marketplace.
-    const soonestAtMs = performance.now() + (failures > 0 ? backoff(failures - 1, wanted) : 0)
+    const restMs = isEarly ? intervalAfter(tookMs, 0) - tookMs : 0
+    const soonestAtMs = performance.now() + (failures > 0 ? backoff(failures - 1, wanted) : restMs)
     wish.isWanted = false
     while (!signal.aborted && performance.now() < endAtMs) {
       await pause(Math.min(WISH_POLL_MS, endAtMs - performance.now()), signal)
       if (!wish.isWanted || performance.now() < soonestAtMs) continue
       wish.isWanted = false
-      if (
-        await unlessAborted(
-          hasData(duty.cluster()).catch(() => false),
-          signal,
-        )
-      )
-        break
+      const asked = hasData(duty.cluster()).catch(() => false)
+      if (await unlessAborted(asked, signal)) break
     }
+    isEarly = performance.now() < endAtMs
   }
 }
 

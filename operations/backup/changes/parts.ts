@@ -63,7 +63,12 @@ export class Parts {
     this.#ledgerRun = ledger.run
     this.#number = Math.max(this.#number, ledger.number, ...reports.map((one) => one.number))
     const pending = reports.map((report) => report.pending)
-    const hasSameParts = Object.keys(head?.positions ?? {}).length === this.#groups.length + 1
+    const groupsInHead = Object.keys(head?.positions ?? {}).length - 1
+    if (groupsInHead > this.#groups.length) {
+      const message = 'There are more products groups than this process knows. Restart it'
+      throw new AppError('UNAVAILABLE', { message })
+    }
+    const hasSameParts = groupsInHead === this.#groups.length
     const isWhole = pending.every((one) => one.isWhole) && ledger.mark === head?.ledgerMark
     return {
       number,

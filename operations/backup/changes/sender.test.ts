@@ -85,7 +85,7 @@ it('takes no cut while nothing changes', async () => {
   expect([sender.isWaiting, parts.number]).toEqual([false, number])
 })
 
-it('catches up in pieces of a minute after the store has failed, and leaves no plain file', async () => {
+it('catches up in pieces of 60 cuts after the store has failed, and leaves no plain file', async () => {
   const { store, parts, senderOn, change, pieces, workPath } = await world()
   const away: typeof store = { ...store, write: () => Promise.reject(new Error('away')) }
   const sender = await senderOn('a', { store: away })
@@ -161,6 +161,14 @@ it('ends the stream if another disk has taken the place of the store', async () 
   await backUp()
   await sendChange()
   expect(parts.head).toMatchObject({ isBroken: false, positions: { customers: 4 } })
+})
+
+it('begins anew with a backup after a quiet day, unless a change waits', async () => {
+  const { parts, backUp } = await world()
+  Object.assign(parts, { head: { ...parts.head, atMs: Date.now() - 90_000_000 }, waitedMs: 5 })
+  expect(await backUp()).toMatchObject({ beginsStream: false })
+  parts.waitedMs = 0
+  expect(await backUp()).toMatchObject({ beginsStream: true })
 })
 
 it('ends the stream if the head goes back while it runs', async () => {

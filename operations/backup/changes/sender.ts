@@ -14,7 +14,7 @@ import type { Parts, Survey, TakenCut } from './parts.ts'
 import { sealPiece } from './piece.ts'
 import { broken, type Destination, highestSerialIn, surveyAgainst } from './stream.ts'
 
-/** After an outage of the store, a failed upload costs no more than a minute of trade. */
+/** After an outage of the store, a failed upload costs no more than two minutes of trade. */
 const CUTS_PER_PIECE = 60
 /** Beyond this, a new cut replaces the last. */
 const CUTS_MAX = 10_000
@@ -128,7 +128,7 @@ export class Sender {
   async #isInStore(head: Head): Promise<boolean> {
     const { file = head.file, atMs = -Infinity } = this.#checked ?? {}
     if (performance.now() - atMs < CHECK_EVERY_MS) return true
-    // The head may be a piece that has gone to the other disk since.
+    // The head's own file proves nothing, because it may have been written after the disks changed.
     const isThere = (await this.#options.store.list(file)).length > 0
     this.#checked = isThere ? { file: head.file, atMs: performance.now() } : undefined
     return isThere

@@ -5,6 +5,9 @@ import { backupsAmong, listPieces } from '../store/names.ts'
 import type { BackupStore } from '../store/store.ts'
 import { type Parts, type Survey, unlessUpgrading } from './parts.ts'
 
+/** After so long without a piece, the entries of the clock are not worth keeping and sending. */
+const QUIET_MAX_MS = 86_400_000
+
 export type Destination = { readonly store: BackupStore; readonly marketplace: string }
 
 export type Place = {
@@ -19,7 +22,8 @@ export async function placeOfBackup(parts: Parts, destination: Destination): Pro
   const survey = await surveyAgainst(highest, parts).catch(unlessUpgrading)
   if (survey === undefined) return { serial: highest + 1 }
   const { serial, positions, ledgerMark } = await parts.cut()
-  if (survey.canGoOn) return { serial }
+  const isStale = survey.waitedMs === 0 && Date.now() - (survey.head?.atMs ?? 0) > QUIET_MAX_MS
+  if (survey.canGoOn && !isStale) return { serial }
   const machine = survey.head?.machine ?? ''
   const head = { stream: serial, serial, positions, ledgerMark, machine, isBroken: false }
   return { serial, head }
