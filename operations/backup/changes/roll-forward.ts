@@ -4,6 +4,7 @@
  */
 import { rename } from 'node:fs/promises'
 import { join } from 'node:path'
+import { setFlagsFromString } from 'node:v8'
 import { unlessAborted } from '../../../platform/abort.ts'
 import { progress } from '../../../platform/terminal/progress.ts'
 import { BackupWriter, type Totals } from '../file.ts'
@@ -66,6 +67,9 @@ export async function rollForward(options: RollOptions): Promise<Rolled> {
   }
   const done = progress.begin(() => doing)
   let scratch: Scratch | undefined
+  // Rows live for a batch, too long for the young generation. Left to itself, V8 lets the heap grow
+  // to four times what is in use before it frees them. 0 gives the choice back to it.
+  setFlagsFromString('--heap-growing-percent=30')
   try {
     const stored = await unlessAborted(listPieces(store, marketplace, serial), signal)
     if (stored.length === 0) return { reachedAtMs: Date.parse(takenAt), serial, pieces: 0, totals }
@@ -74,8 +78,9 @@ export async function rollForward(options: RollOptions): Promise<Rolled> {
   } catch (error) {
     throw (await scratch?.explain(error)) ?? error
   } finally {
-    await scratch?.remove().finally(done)
+    setFlagsFromString('--heap-growing-percent=0')
     done()
+    await scratch?.remove()
   }
 }
 
