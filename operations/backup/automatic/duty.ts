@@ -57,7 +57,8 @@ export async function makeBackups(current: () => Cluster, stop: AbortSignal): Pr
   const store = openStore(config.store, signal)
   beginRemembering({ cluster: current(), config, store })
   const { intervalMs } = config
-  let state: BackupsState = { configuredMs: intervalMs, intervalMs, tookMs: 0, isOnDataDisk: false }
+  const times = { configuredMs: intervalMs, intervalMs, tookMs: 0 }
+  let state: BackupsState = { ...times, isOnDataDisk: false, sendsChanges: true }
   const report = (news: Partial<BackupsState>): void => {
     const [before, now] = [state, { ...state, ...news }]
     state = now

@@ -20,6 +20,8 @@ const stateSchema = z.object({
   isOnDataDisk: z.boolean(),
   /** What has gone wrong at the last try, in sentences. */
   problem: z.string().optional(),
+  /** A supervisor of 0.5.0, which outlasts a rolling restart, sends none. */
+  sendsChanges: z.literal(true).optional(),
   /** Why the last changes could not be sent, in sentences. */
   changesProblem: z.string().optional(),
   /** The same for the pictures of a bucket, and how many of them the store lacks. */

@@ -38,6 +38,7 @@ describe('backups', () => {
   })
 
   const hourly = {
+    sendsChanges: true as const,
     configuredMs: 3_600_000,
     intervalMs: 3_600_000,
     tookMs: 900,
