@@ -13,6 +13,8 @@ import { ClusterDirectory } from '../cluster/directory.ts'
 import { cleanerOf, type Decision, decide, plainPathIn, type SealedOptions } from './decide.ts'
 import { readHorizon, storeUpTo } from './horizon.ts'
 import { readContents } from './restore.ts'
+import { saveUndone } from './until/report.ts'
+import { timeWithZone } from './until/time.ts'
 import { type Contents, payment, writePlain } from './until/rows.fixture.ts'
 
 const { confirm, said } = vi.hoisted(() => ({
@@ -130,6 +132,37 @@ it('a second try at going back keeps the payments and the ids of the first', asy
   const { gap } = await run({ until: hour(1.5) })
   expect((await readContents(plainPathIn(directory))).payments).toHaveLength(2)
   expect(gap).toBeGreaterThan(51_000_000)
+})
+
+const paid = {
+  'products.payouts': [{ run_id: 'P'.repeat(10), seller_id: 7, amount: 1_250, state: 'paid' }],
+}
+
+it('a third try lists the payout that only the first restored marketplace has made', async () => {
+  const backup = await put(1)
+  await put(2, { rows: paid }, [first, restored])
+  await put(3, {}, [first, 'cccccccccccc'])
+  const { rewound } = (await run({ backup, until: hour(1.5) })).moment
+  expect(rewound).toMatchObject({ payouts: [{ id: 'PPPPPPPPPP-7' }], unchecked: undefined })
+})
+
+it('does not repeat the deletions that an earlier restore has undone', async () => {
+  await put(1, { rows: deletedByAnn })
+  await put(2, { rows: buyer(null) }, [first, restored])
+  await put(3, { rows: buyer(null) }, [first, restored])
+  expect((await run({ until: hour(2.5) })).moment.rewound?.deleted).toEqual([])
+})
+
+it('notes from when damage may hide payouts, also if a later marketplace is sound', async () => {
+  await put(1)
+  await put(2, { payments: [payment('p')] })
+  const damaged = join(folder, await put(3, { rows: paid }))
+  writeFileSync(damaged, readFileSync(damaged).subarray(0, -20))
+  await put(4, {}, [first, restored])
+  const { rewound } = (await run({ until: hour(1.5) })).moment
+  const about = { currency: 'EUR', currencyDecimals: 2, momentMs: hour(1) }
+  const undone = rewound && readFileSync(saveUndone(directory, rewound, about), 'utf8')
+  expect(undone).toContain(`erasures after ${timeWithZone(hour(2))} cannot be checked`)
 })
 
 it('goes back although the end is damaged, and says what it could not check', async () => {

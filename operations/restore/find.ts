@@ -140,7 +140,7 @@ async function readLine(
 }
 
 /** Whether a marketplace of which no backup opens may have been restored from the present one. */
-function mayFollow(history: History, present: OpenHistory | undefined): boolean {
+export function mayFollow(history: History, present: OpenHistory | undefined): boolean {
   const { backups } = history
   const hasOtherKey = backups.some(({ problem }) => problem instanceof WrongKey)
   if (present === undefined) return !hasOtherKey

@@ -66,8 +66,8 @@ export function afterRestore(cluster: Cluster, settings: Settings, restored: Res
 }
 
 function payoutStep({ config }: Cluster, { moment, undonePath = '' }: Restored): Step {
-  const { payouts = [], endAtMs = moment.atMs } = moment.rewound ?? {}
-  const time = shownTime(new Date(endAtMs).toISOString())
+  const { payouts = [], endAtMs = moment.atMs, unchecked } = moment.rewound ?? {}
+  const time = shownTime(new Date(unchecked?.afterMs ?? endAtMs).toISOString())
   const unlock = './agora payouts unlock --yes'
   const others = `any after ${time}, ./agora payouts lock says how to enter them`
   if (payouts.length === 0) return [`Payouts are locked. If you have made ${others}. Then:`, unlock]

@@ -35,6 +35,23 @@ export function replacedBy(history: OpenHistory, all: readonly OpenHistory[]): S
   return line
 }
 
+/** All that were restored from the marketplace of this backup, or in its place, the oldest first. */
+export function successorsOf(backup: Manifest, all: readonly OpenHistory[]): OpenHistory[] {
+  const own = all.find(({ marketplace }) => marketplace === backup.marketplace)
+  const follows = (one: OpenHistory): boolean => {
+    const later = one.newest.manifest
+    if (descendsFrom(later, backup)) return true
+    if (notesIn(one).some(({ marketplace }) => marketplace === backup.marketplace)) return true
+    if (own !== undefined && replacedBy(one, all).has(own)) return true
+    // Stored data: a backup of 0.5.0 has no lineage.
+    const isLater = later.lineage.length > 0 || later.takenAt > backup.takenAt
+    return backup.lineage.length === 0 && isLater && secretOf(later) === secretOf(backup)
+  }
+  return inOrderOfSuccession(all)
+    .filter((one) => one !== own && follows(one))
+    .reverse()
+}
+
 /** What the restore that made `later` has noted of `earlier`. */
 export function noteOn(earlier: History, later: History): Predecessor | undefined {
   return notesIn(later).find(({ marketplace }) => marketplace === earlier.marketplace)
@@ -66,9 +83,10 @@ function descendsFrom({ lineage }: Manifest, earlier: Manifest): boolean {
   return id !== undefined && lineage.slice(0, -1).includes(id)
 }
 
+const secretOf = ({ carried }: Manifest): string | undefined => carried.settings.CLUSTER_SECRET
+
 /** For backups without a lineage: it has the same secret, and most of the data. */
 function resembles(later: Manifest, earlier: Manifest): boolean {
-  const secretOf = ({ carried }: Manifest) => carried.settings.CLUSTER_SECRET
   const sizeOf = ({ totals }: Manifest): number =>
     (totals['customers.accounts'] ?? 0) + (totals['customers.purchases'] ?? 0)
   return secretOf(later) === secretOf(earlier) && 2 * sizeOf(later) > sizeOf(earlier)

@@ -2,59 +2,75 @@
 import { rmSync } from 'node:fs'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { DamagedChanges } from '../../backup/changes/roll-forward.ts'
-import type { Manifest } from '../../backup/sealed/archive.ts'
 import type { DamagedBackup } from '../../backup/sealed/encrypted-tar.ts'
 import type { BackupStore } from '../../backup/store/store.ts'
-import { type Found, findNewest } from '../find.ts'
-import { type Horizon, storeUpTo } from '../horizon.ts'
+import { type Found, mayFollow } from '../find.ts'
+import { type Examined, readHistories } from '../history.ts'
+import { inOrderOfSuccession, successorsOf } from '../predecessors.ts'
 import { type Unpacking, unpack } from '../unpack.ts'
 import { type Facts, readFacts } from './facts.ts'
 
-type Ends = {
-  /** As compare() takes them. */
-  readonly ends: readonly Facts[]
-  /** Why the store may have more than these. */
+/** Damage that may hide payments, payouts and erasures. */
+export type Unchecked = {
   readonly problems: readonly string[]
+  /** Each marketplace was read at least up to this time. */
+  readonly afterMs: number
 }
 
-type Given = { readonly store: BackupStore } & Omit<Unpacking, 'untilMs'> & {
-    readonly horizon: Horizon
-    readonly moment: Facts
-  }
+type Ends = {
+  /** The last state of the moment's marketplace, and then of each later one, the oldest first. */
+  readonly ends: readonly Facts[]
+  readonly unchecked: Unchecked | undefined
+}
+
+/** Without facts, no backup of that marketplace could be read. */
+type End = { readonly facts: Facts | undefined; readonly problems: readonly string[] }
+
+type Given = Omit<Unpacking, 'untilMs'> & { readonly store: BackupStore; readonly moment: Facts }
 
 /**
  * `found` is the backup from which the moment has come. Damage is no reason to fail, because it may
  * be why the operator goes back. Rejects with an AppError if the store does not answer.
  */
 export async function readEnds(found: Found, given: Given): Promise<Ends> {
-  const { store, key, horizon } = given
-  const problems = new Set<string>()
-  const note = (error: unknown): undefined => {
-    if (!(error instanceof UsageError)) throw error
-    problems.add(error.message.split('\n')[0] ?? '')
+  const { store, key, moment } = given
+  const { marketplace, serial } = found.manifest
+  const { open, closed } = await readHistories(store, key)
+  const own = [...open, ...closed].find((one) => one.marketplace === marketplace)
+  const further = own?.backups.filter((one) => one.serial >= serial) ?? []
+  const [present] = inOrderOfSuccession(open)
+  const doubtful = closed.filter((one) => one !== own && mayFollow(one, present))
+  const all = [await readFirstSound([...further, { name: found.name, found }], given)]
+  for (const { backups } of [...successorsOf(found.manifest, open), ...doubtful]) {
+    all.push(await readFirstSound(backups, given))
   }
-  const { marketplace } = found.manifest
-  const ownStore = storeUpTo(store, { [marketplace]: horizon[marketplace] ?? 0 })
-  const hasOwn = (await ownStore.list()).length > 0
-  const newestOwn = hasOwn ? await findNewest(ownStore, key).catch(note) : undefined
-  const isFurther = newestOwn !== undefined && newestOwn.manifest.serial >= found.manifest.serial
-  const own =
-    (isFurther ? await readEnd(newestOwn, given, note).catch(note) : undefined) ??
-    (await readEnd(found, given, note))
-  const hasOthers = Object.keys(horizon).some((one) => one !== marketplace)
-  const newest = hasOthers ? await findNewest(store, key).catch(note) : undefined
-  const restored =
-    newest !== undefined && isRestoredFrom(newest.manifest, found.manifest)
-      ? await readEnd(newest, given, note).catch(note)
-      : undefined
-  return { ends: restored === undefined ? [own] : [own, restored], problems: [...problems] }
+  const damaged = all.filter(({ problems }) => problems.length > 0)
+  const problems = [...new Set(damaged.flatMap((one) => one.problems))]
+  const afterMs = Math.min(...damaged.map(({ facts = moment }) => Date.parse(facts.header.takenAt)))
+  return {
+    ends: all.flatMap(({ facts }) => facts ?? []),
+    unchecked: damaged.length > 0 ? { problems, afterMs } : undefined,
+  }
 }
 
-function isRestoredFrom(later: Manifest, earlier: Manifest): boolean {
-  if (later.marketplace === earlier.marketplace) return false
-  if (earlier.lineage.length > 0) return later.lineage.some((id) => earlier.lineage.includes(id))
-  // Stored data: a backup of 0.5.0 has no lineage.
-  return later.carried.settings.CLUSTER_SECRET === earlier.carried.settings.CLUSTER_SECRET
+/** `backups` are those of one marketplace, newest first. */
+async function readFirstSound(
+  backups: readonly Pick<Examined, 'name' | 'found' | 'problem'>[],
+  given: Given,
+): Promise<End> {
+  const problems: string[] = []
+  const note = (error: unknown): undefined => {
+    if (!(error instanceof UsageError)) throw error
+    problems.push(error.message.split('\n')[0] ?? '')
+  }
+  for (const { name, found, problem } of backups) {
+    if (found === undefined && problems.length === 0) {
+      problems.push(problem instanceof UsageError ? problem.message : `${name} cannot be read.`)
+    }
+    const facts = found && (await readEnd(found, given, note).catch(note))
+    if (facts !== undefined) return { facts, problems }
+  }
+  return { facts: undefined, problems }
 }
 
 /** As far as the changes are sound. Throws DamagedBackup if the backup itself is not. */

@@ -40,8 +40,8 @@ export type Later = {
 }
 
 /**
- * `ends`: that of the moment's marketplace, and then that of one which was restored from it. That
- * one may have gone back further than the moment, so what it lacks need not have been erased.
+ * `ends`: that of the moment's marketplace, and then those of all that were restored from it. These
+ * may have gone back further than the moment, so what they lack need not have been erased.
  */
 export function compare(moment: Facts, ends: readonly Facts[]): Later {
   const actions = laterActions(moment, ends)

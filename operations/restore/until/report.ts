@@ -10,9 +10,9 @@ import { oneLine } from '../../../platform/terminal/style.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say, shownTime } from '../../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../../cluster/directory.ts'
+import type { Unchecked } from './ends.ts'
 import type { Action } from './facts.ts'
-import type { Deleted, LaterPayout } from './later.ts'
-import type { Rewound } from './rewind.ts'
+import type { Deleted, Later, LaterPayout } from './later.ts'
 import { timeWithZone } from './time.ts'
 
 /** Of a list on the terminal. */
@@ -68,16 +68,29 @@ export function payoutLines(payout: LaterPayout, { currency, currencyDecimals }:
   ]
 }
 
+export function uncheckedLines(unchecked: Unchecked | undefined): string[] {
+  if (unchecked === undefined) return []
+  const time = timeWithZone(unchecked.afterMs)
+  return [
+    ...unchecked.problems,
+    `So payments, payouts and erasures after ${time} cannot be checked in full.`,
+    'Look for later payouts in the statements of your bank.',
+  ]
+}
+
+type Undone = Pick<Later, 'payouts' | 'actions'> & { readonly unchecked: Unchecked | undefined }
+
 /** Keeps the lists, which the operator needs after the terminal is closed. Returns the path. */
 export function saveUndone(
   directory: ClusterDirectory,
-  { payouts, actions }: Rewound,
+  { payouts, actions, unchecked }: Undone,
   { momentMs, ...currency }: Currency & { readonly momentMs: number },
 ): string {
   const actionLine = (one: Action): string =>
     oneLine([when(one), who(one), one.action, one.subject, one.note].filter(Boolean).join(' | '))
   const lines = [
     `The marketplace has gone back to ${timeWithZone(momentMs)}.`,
+    ...uncheckedLines(unchecked),
     '',
     `Payouts that were made or marked afterwards: ${payouts.length}`,
     'Run the commands of each one that your bank confirms.',

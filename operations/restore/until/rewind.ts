@@ -9,19 +9,20 @@ import { inBatches } from '../../backup/payments.ts'
 import { readBackup } from '../../backup/read.ts'
 import type { BackupStore } from '../../backup/store/store.ts'
 import type { Found } from '../find.ts'
-import type { Horizon } from '../horizon.ts'
 import type { Unpacking } from '../unpack.ts'
-import { readEnds } from './ends.ts'
+import { readEnds, type Unchecked } from './ends.ts'
 import { readFacts } from './facts.ts'
 import { compare, type Later } from './later.ts'
+import { uncheckedLines } from './report.ts'
 import { timeWithZone } from './time.ts'
 
 export type Rewound = Omit<Later, 'payments'> & {
   /** Nothing is known of the time after this. */
   readonly endAtMs: number
+  readonly unchecked: Unchecked | undefined
 }
 
-type Given = Omit<Unpacking, 'untilMs'> & { readonly store: BackupStore; readonly horizon: Horizon }
+type Given = Omit<Unpacking, 'untilMs'> & { readonly store: BackupStore }
 
 /**
  * `path` has the moment, which has come from `found`. The file is replaced, and the operator is told
@@ -31,12 +32,11 @@ export async function rewind(found: Found, given: Given): Promise<Rewound | unde
   const { path } = given
   const scratch = join(dirname(path), '1.gz')
   const moment = await readFacts(path)
-  const { ends, problems } = await readEnds(found, { ...given, path: scratch, moment })
+  const { ends, unchecked } = await readEnds(found, { ...given, path: scratch, moment })
   const endAtMs = Date.parse((ends.at(-1) ?? moment).header.takenAt)
-  const unchecked = `So payments, payouts and erasures after ${timeWithZone(endAtMs)} cannot be checked.`
-  if (problems.length > 0) say([...problems, unchecked].join('\n'))
+  for (const line of uncheckedLines(unchecked)) say(line)
   if (ends.every(({ header }) => header.id === moment.header.id)) {
-    if (problems.length === 0) say('The store has nothing after that time, so nothing is undone.')
+    if (unchecked === undefined) say('The store has nothing after that time, so nothing is undone.')
     return undefined
   }
   const { payments, ...later } = compare(moment, ends)
@@ -49,7 +49,7 @@ export async function rewind(found: Found, given: Given): Promise<Rewound | unde
   Payments that are new or have changed, and stay so: ${later.changedPayments}
   Accounts that were deleted: ${later.deleted.length}. Addresses: ${later.addresses.length}
   Payouts that are undone, and listed at the end: ${later.payouts.length}`)
-  return { ...later, endAtMs }
+  return { ...later, endAtMs, unchecked }
 }
 
 type Replaced = { readonly header: Header; readonly payments: readonly ListedPayment[] }
