@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { HOUR_MS } from '../../common/time.ts'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
+import { writePiece } from '../backup/changes/pieces.fixture.ts'
 import { seal } from '../backup/sealed/archive.ts'
 import { newKey, type OperatorKey } from '../backup/sealed/keys.ts'
 import { openFolderStore } from '../backup/store/folder.ts'
@@ -201,6 +202,17 @@ it('goes on with the same moment and the same end, whatever has arrived since', 
   await expect(run({ until: hour(2.5) })).rejects.toThrow(/half restored to .*leave out --until/s)
   rmSync(join(folder, end))
   await expect(run()).rejects.toThrow('from files of the store that have changed since')
+})
+
+it('keeps the later payments and lists the payouts if the changes of a backup end early', async () => {
+  const backup = await put(1)
+  await put(2, { rows: paid, payments: [payment('p')] })
+  const cuts = [{ atMs: hour(2), positions: {} }]
+  const piece = { marketplace: first, serial: 3, stream: 2, previous: 2, from: {}, cuts }
+  await writePiece(folder, key.machineKey, { ...piece, changeAt: () => [] })
+  const { rewound } = (await run({ backup, until: 'now' })).moment
+  expect(rewound).toMatchObject({ changedPayments: 1, payouts: [{ id: 'PPPPPPPPPP-7' }] })
+  expect(said.join()).toContain('leave out the name and --until')
 })
 
 it('refuses a named backup that is later than the time', async () => {

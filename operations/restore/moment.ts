@@ -18,7 +18,7 @@ export type Moment = {
   readonly atMs: number
   /** Of its plain file. */
   readonly fileId: string
-  /** Only if `--until` leaves something out. */
+  /** Only if `--until` leaves out something that the store has. */
   readonly rewound: Rewound | undefined
 }
 
@@ -37,8 +37,9 @@ export async function reachMoment({ found, changes }: Source, options: Options):
     throw await withAdvice(error, found, options)
   })
   for (const sentence of aboutChanges({ found, changes }, rolled)) say(sentence)
+  const leavesOut = changes?.untilMs !== undefined || rolled.laterBackup !== undefined
   const rewound =
-    changes?.untilMs === undefined ? undefined : await rewind(found, { ...unpacking, ...changes })
+    changes && leavesOut ? await rewind(found, { ...unpacking, ...changes }) : undefined
   return { atMs: rolled.reachedAtMs, rewound, fileId: (await readHeader(path)).id }
 }
 
@@ -53,7 +54,11 @@ function aboutChanges({ found, changes }: Source, rolled: Rolled): string[] {
       ? `No changes follow it${changes.untilMs === undefined ? '' : ' up to that time'}.`
       : `With its changes, it goes up to ${timeWithZone(reachedAtMs)}, and has ${summaryOf(totals)}.`
   if (laterBackup === undefined) return [reached]
-  return [reached, `Its changes end there. What has happened next is only in ${laterBackup}.`]
+  return [
+    reached,
+    `Its changes end there. What has happened next is only in ${laterBackup}.`,
+    'If that one is sound, and you want all that the store has, leave out the name and --until.',
+  ]
 }
 
 async function withAdvice(error: unknown, found: Found, options: Options): Promise<unknown> {
