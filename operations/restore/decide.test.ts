@@ -1,5 +1,5 @@
 /** What a restore decides before it starts a replica. These backups have no changes after them. */
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
@@ -10,9 +10,11 @@ import { seal } from '../backup/sealed/archive.ts'
 import { newKey, type OperatorKey } from '../backup/sealed/keys.ts'
 import { openFolderStore } from '../backup/store/folder.ts'
 import { backupName, listPieces, pieceName } from '../backup/store/names.ts'
+import { readPredecessors } from '../backup/store/predecessors.ts'
 import { ClusterDirectory } from '../cluster/directory.ts'
 import { cleanerOf, type Decision, decide, plainPathIn, type SealedOptions } from './decide.ts'
 import { readHorizon, storeUpTo } from './horizon.ts'
+import { rememberPredecessors } from './predecessors.ts'
 import { readContents } from './restore.ts'
 import { saveUndone } from './until/report.ts'
 import { timeWithZone } from './until/time.ts'
@@ -226,4 +228,25 @@ it('sees no piece that has arrived after it has looked', async () => {
   const seen = storeUpTo(store, await readHorizon(store))
   writeFileSync(join(folder, pieceName(first, 6)), 'a piece')
   expect((await listPieces(seen, first, 1)).map(({ serial }) => serial)).toEqual([5])
+})
+
+async function notedAfter({ found, seen }: Decision): Promise<number[]> {
+  const next = { kind: 'folder', path: folder } as const
+  await rememberPredecessors(found, { dataDir: directory.path, key, seen, next })
+  return readPredecessors(directory.path).map(({ serial }) => serial)
+}
+
+it('does not note as replaced what has arrived after it has looked', async () => {
+  await put(1)
+  const decision = await run()
+  await put(2)
+  expect(await notedAfter(decision)).toEqual([1])
+})
+
+it('after a restore from a copy, notes how far the store itself has come', async () => {
+  const name = await put(1)
+  cpSync(join(folder, name), join(folder, 'before', name))
+  await put(2)
+  const decision = await run({ store: openFolderStore(join(folder, 'before')) })
+  expect([decision.found.name, await notedAfter(decision)]).toEqual([name, [2]])
 })

@@ -9,6 +9,7 @@ import { namesOrNone } from '../../platform/missing-files.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say, shownTime } from '../../roles/cli/output.ts'
 import { summaryOf } from '../backup/backup.ts'
+import type { BackupStore } from '../backup/store/store.ts'
 import { stopLeftovers } from '../cluster/control/down.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 import { markRehearsal } from '../cluster/directory/rehearsal.ts'
@@ -41,6 +42,8 @@ export type SealedOptions = RestoreOptions &
 /** The directory is marked, and has the plain file of the moment. */
 export type Decision = {
   readonly found: Found
+  /** The store, up to the horizon if there is one. */
+  readonly seen: BackupStore | undefined
   readonly plan: Plan
   readonly moment: Moment
   readonly gap: number
@@ -118,7 +121,8 @@ export async function decide(
   const { horizon, untilMs } = source.changes ?? {}
   const decided = { fileId, horizon, untilMs, undelete }
   markRestore(directory, { ...aboutBackup(source), decided })
-  return { found: source.found, plan, undelete, ...reached }
+  const seen = source.changes?.store ?? options.store
+  return { found: source.found, seen, plan, undelete, ...reached }
 }
 
 const aboutBackup = ({ found }: Source) => ({ backup: found.name, backupId: found.manifest.sha256 })

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { Carried } from '../backup/sealed/carried.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import type { StoreConfig } from '../cluster/config/backups.ts'
 import { type Installation, serviceFiles, typed, writeServiceFiles } from '../init/files.ts'
 import { messageOf } from '../../common/errors.ts'
 import { lostTotalText } from '../../common/lost-payments.ts'
@@ -25,13 +26,15 @@ type Restored = Outcome & {
   readonly moment: Moment
   /** Of the lists of what `--until` has undone. */
   readonly undonePath: string | undefined
+  /** Where the backups go from now on. */
+  readonly store: StoreConfig | undefined
 }
 
 /** `settings`: all that `.env` has now. It writes the unit and the Caddyfile of a public shop. */
 export function afterRestore(cluster: Cluster, settings: Settings, restored: Restored): string {
   const { openOrders, pausedPartners, moment, undonePath } = restored
   const time = shownTime(new Date(moment.atMs).toISOString())
-  const steps: Step[] = [...startSteps(cluster, settings), backupStep(cluster)]
+  const steps: Step[] = [...startSteps(cluster, settings), backupStep(restored)]
   if (undonePath !== undefined) {
     steps.push([
       `Passwords and operators are as at ${time}. If a vandal was at work, lock them out at once:`,
@@ -120,8 +123,7 @@ function serviceSteps(installation: Installation): Step[] {
   }
 }
 
-function backupStep({ config }: Cluster): Step {
-  const store = config.backups?.store
+function backupStep({ store }: Restored): Step {
   if (store === undefined) return ['No backups are made. Set them up: docs/operating/backup.md']
   if (store.kind === 'folder' && !existsSync(store.path)) {
     return [`Before that start, create or mount ${store.path}, where the backups go.`]

@@ -4,11 +4,13 @@
  */
 import { AppError } from '../../common/errors.ts'
 import { NewerData } from '../../common/newer-data.ts'
+import { say } from '../../roles/cli/output.ts'
 import type { Manifest } from '../backup/sealed/archive.ts'
 import type { OperatorKey } from '../backup/sealed/keys.ts'
-import { openStore } from '../backup/store/open.ts'
+import { openStoreToRestore } from '../backup/store/open.ts'
 import { hasGoneOn, type Predecessor, savePredecessors } from '../backup/store/predecessors.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import type { BackupStore } from '../backup/store/store.ts'
+import type { StoreConfig } from '../cluster/config/backups.ts'
 import {
   type Found,
   type Histories,
@@ -97,21 +99,29 @@ type Way = {
   readonly goesBack?: boolean
 }
 
+type Restore = Way & {
+  readonly dataDir: string
+  readonly key: OperatorKey
+  /** The store from which it has restored, without what has arrived since it looked. */
+  readonly seen: BackupStore | undefined
+  /** Where the backups go from now on. */
+  readonly next: StoreConfig
+}
+
 /**
  * Call it at the end of a restore from `found`, but not of a rehearsal. The restored marketplace can
  * then thin out the backups that it has come from. It notes nothing if the store cannot be read.
  * Throws the error of the file system.
  */
 export async function rememberPredecessors(
-  { config, directory }: Pick<Cluster, 'config' | 'directory'>,
   found: Found,
-  key: OperatorKey,
-  way: Way = {},
+  { dataDir, key, seen, next, ...way }: Restore,
 ): Promise<void> {
-  if (config.backups === undefined) return
   try {
-    const histories = await readHistories(openStore(config.backups.store), key)
-    savePredecessors(directory.path, predecessorsAfter(found.manifest, histories, way))
+    const whole = openStoreToRestore(next, { warn: (sentence) => say(`warning: ${sentence}`) })
+    // After a restore from a file or a copy, all that the store has is replaced on purpose.
+    const histories = await readHistories(seen?.place === whole.place ? seen : whole, key)
+    savePredecessors(dataDir, predecessorsAfter(found.manifest, histories, way))
   } catch (error) {
     if (!(error instanceof AppError || error instanceof NewerData)) throw error
   }

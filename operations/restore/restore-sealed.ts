@@ -5,12 +5,14 @@
  * last.
  */
 import type { Cluster } from '../cluster/cluster.ts'
+import { storeConfig } from '../cluster/config/backups.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 import { keepSecret } from '../cluster/secrets/keep.ts'
 import { markPublic } from '../cluster/directory/public-mark.ts'
 import { unfinishedRestore, unmarkRestore } from '../cluster/directory/unfinished-restore.ts'
 import { AppError, messageOf } from '../../common/errors.ts'
 import { settingsAtStart } from '../../platform/config.ts'
+import { ConfigReader } from '../../platform/config-reader.ts'
 import { addToFile } from '../../platform/settings/add-to-file.ts'
 import { settingsPath } from '../../platform/settings/env-file.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -112,23 +114,26 @@ function fill({ cluster, moment, gap, undelete }: Job, options: SealedOptions): 
 }
 
 async function finish(job: Job, outcome: Outcome, options: SealedOptions): Promise<number> {
-  const { cluster, found, plan, moment } = job
+  const { cluster, found, seen, plan, moment } = job
   const { directory, config } = cluster
   const { carried, takenAt } = found.manifest
   const { atMs: momentMs, rewound } = moment
   const undonePath = rewound && saveUndone(directory, rewound, { ...config, momentMs })
+  const settings = { ...plan.added, ...settingsAtStart() }
+  // The shell of this command may name a copy of the store.
+  const next = config.backups && storeConfig(new ConfigReader(settings)).store
   if (!options.rehearse) {
     addToFile(settingsPath, plan.added, `Restored from the backup of ${takenAt}.`)
     keepSecret(directory)
     const goesBack = options.backup === undefined && typeof options.until === 'number'
-    await rememberPredecessors(cluster, found, options.key, { goesBack })
+    const restore = { dataDir: directory.path, key: options.key, seen, goesBack }
+    if (next !== undefined) await rememberPredecessors(found, { ...restore, next })
     if (config.isPublic) markPublic(directory, { name: config.shopName })
   }
   const exitCode = reportAudit(outcome.audit)
-  const settings = { ...plan.added, ...settingsAtStart() }
   const left = options.rehearse
     ? afterRehearsal(cluster, carried, undonePath)
-    : afterRestore(cluster, settings, { ...outcome, moment, undonePath })
+    : afterRestore(cluster, settings, { ...outcome, moment, undonePath, store: next })
   unmarkRestore(directory)
   say(`\n${left}`)
   return exitCode

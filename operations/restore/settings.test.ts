@@ -67,6 +67,15 @@ describe('the settings of a backup', () => {
     expect(await addedWith({ BACKUP_DIR: '/mnt' })).toEqual({ BACKUP_DIR: '/mnt', BACKUP_KEY: 'k' })
   })
 
+  it('do not let the backups go on to a copy of the store', async () => {
+    const bucket = { BACKUP_S3_URL: 'https://s3.example/a', BACKUP_S3_ACCESS_KEY: 'old' }
+    const shell = { BACKUP_S3_URL: '', BACKUP_DIR: '/mnt/before' }
+    expect((await plan(bucket, { shell })).added).toEqual(bucket)
+    expect((await plan(bucket, { shell, file: bucket })).added).toEqual({})
+    const file = { BACKUP_DIR: '/mnt' }
+    expect((await plan(file, { shell: { ...bucket, BACKUP_DIR: '' }, file })).added).toEqual({})
+  })
+
   it('keep their addresses only if all are of this machine, and none is set here', async () => {
     const own = {
       BUYER_SERVERS: '0.0.0.0:8000',

@@ -35,6 +35,7 @@ export type Plan = {
 const listening = [...addressVariables, 'OFFICE_SERVERS'].filter(
   (name) => name !== 'PRODUCT_GROUPS',
 )
+const storePlaces = ['BACKUP_DIR', 'BACKUP_S3_URL']
 const isOfStore = (name: string): boolean => /^BACKUP_(DIR$|S3_)/.test(name)
 
 /** A sentence for each setting of this machine with which the data would not work. */
@@ -70,16 +71,14 @@ export async function planSettings(
 ): Promise<Plan> {
   // The secret goes into the data directory, where it cannot reach another marketplace.
   const { CLUSTER_SECRET: _, ...old } = portableSettings(carried.settings)
-  const shell = portableSettings(local.shell)
+  const shell = withoutCopy(local, old)
   const here = { ...portableSettings(local.file), ...shell }
   const changes: string[] = []
   const isElsewhere = (await addressesElsewhere(old)).length > 0
   if (isElsewhere)
     changes.push('The addresses in the backup are those of other machines, and are left out.')
   const movesProcesses = isElsewhere || hasOwnPorts || listening.some((name) => name in here)
-  const movesStore = ['BACKUP_DIR', 'BACKUP_S3_URL'].some(
-    (name) => name in here && here[name] !== old[name],
-  )
+  const movesStore = storePlaces.some((name) => name in here && here[name] !== old[name])
   const isLeftOut = (name: string): boolean =>
     (movesProcesses && (listening.includes(name) || name === 'GROUP_MULTICAST')) ||
     (movesStore && isOfStore(name))
@@ -107,6 +106,20 @@ export async function planSettings(
     if (now !== before) changes.push(aboutOwnValue(name, now, before))
   }
   return { added, files, changes }
+}
+
+/**
+ * The settings of the shell, without a store that is only read. It is such a copy if `.env` names
+ * another, or if the shell has emptied the variable of the backup's own.
+ */
+function withoutCopy(local: Local, old: Settings): Settings {
+  const [file, shell] = [portableSettings(local.file), portableSettings(local.shell)]
+  const isOverridden = (name: string): boolean =>
+    name in file ? file[name] !== shell[name] : name in old && local.shell[name] === ''
+  if (!storePlaces.some((name) => name in shell) || !storePlaces.some(isOverridden)) return shell
+  const isOfCopy = (name: string): boolean =>
+    'BACKUP_S3_URL' in shell ? isOfStore(name) : name === 'BACKUP_DIR'
+  return Object.fromEntries(Object.entries(shell).filter(([name]) => !isOfCopy(name)))
 }
 
 function aboutOwnValue(name: string, now: string, before: string): string {
