@@ -14,6 +14,7 @@ import { readPredecessors } from '../backup/store/predecessors.ts'
 import { ClusterDirectory } from '../cluster/directory.ts'
 import { cleanerOf, type Decision, decide, plainPathIn, type SealedOptions } from './decide.ts'
 import { readHorizon, storeUpTo } from './horizon.ts'
+import { gapFor } from './moment.ts'
 import { rememberPredecessors } from './predecessors.ts'
 import { readContents } from './restore.ts'
 import { saveUndone } from './until/report.ts'
@@ -215,6 +216,16 @@ it('keeps the later payments and lists the payouts if the changes of a backup en
   const { rewound } = (await run({ backup, until: 'now' })).moment
   expect(rewound).toMatchObject({ changedPayments: 1, payouts: [{ id: 'PPPPPPPPPP-7' }] })
   expect(said.join()).toContain('leave out the name and --until')
+})
+
+it.each([24, 8_760])('needs no --gap for a newest backup %i hours ahead', async (hours) => {
+  await put(1)
+  const newest = await put(10 + hours)
+  const { found, moment, gap } = await run()
+  expect(found.name).toBe(newest)
+  expect(gap).toBeGreaterThan(240_000_000)
+  expect(gap).toBeLessThan(500_000_000)
+  expect(gapFor(found, moment, hour(11)) - gapFor(found, moment, hour(10))).toBe(360_000)
 })
 
 it('refuses a named backup that is later than the time', async () => {

@@ -8,6 +8,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { namesOrNone } from '../../platform/missing-files.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say, shownTime } from '../../roles/cli/output.ts'
+import { CLOCK_SLACK_MS } from '../backup/automatic/schedule.ts'
 import { summaryOf } from '../backup/backup.ts'
 import type { BackupStore } from '../backup/store/store.ts'
 import { stopLeftovers } from '../cluster/control/down.ts'
@@ -140,6 +141,9 @@ function introduce(
   }
   say(`${unfinishedRestore(directory)?.decided ? 'Going on with' : 'Found'} ${found.name}`)
   say(`It was taken at ${shownTime(takenAt)}, and has ${summaryOf(totals)}.`)
+  if (Date.parse(takenAt) > Date.now() + CLOCK_SLACK_MS) {
+    say("That is in the future. If this machine's clock is the wrong one, set it before the start.")
+  }
   return (options.rehearse ? planRehearsal : planRestore)(directory, carried, options)
 }
 

@@ -1,6 +1,7 @@
 /** Works out the plain backup of the moment that is restored, and tells the operator about it. */
+import { DAY_MS } from '../../common/time.ts'
 import { shellWord } from '../../platform/postgres/processes.ts'
-import { gapRule } from '../../replication/state-machine/gap.ts'
+import { gapAfter, gapRule } from '../../replication/state-machine/gap.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import { summaryOf } from '../backup/backup.ts'
@@ -74,13 +75,26 @@ To restore what is sound, and lose the rest:
   return new UsageError(`${error.message}\n${await adviceAfter(found, store, key)}`)
 }
 
+/** Twice this still gives a gap that leaves the ids short. */
+const UNKNOWN_AGE_MS = 28 * DAY_MS
+
+/**
+ * Nobody knows the age of a backup that is dated in the future. It counts as one to two times
+ * UNKNOWN_AGE_MS, and grows with the clock, so that a second restore passes the ids of the first.
+ */
+function assumedAgeMs(aheadMs: number): number {
+  return 2 * UNKNOWN_AGE_MS - (aheadMs % UNKNOWN_AGE_MS)
+}
+
 /**
  * How many ids to leave out. It counts from the backup, so that it also passes the ids of an earlier
  * restore of that backup alone. And it passes all that the end of the store is known to have given
- * out. Throws UsageError if a clock must be wrong.
+ * out. Throws UsageError if the backup seems to be centuries old.
  */
 export function gapFor({ manifest }: Found, { atMs, rewound }: Moment, nowMs = Date.now()): number {
-  const usual = gapSince(Math.min(Date.parse(manifest.takenAt), atMs), nowMs)
+  const sinceMs = Math.min(Date.parse(manifest.takenAt), atMs)
+  const isInFuture = sinceMs > nowMs && gapAfter(nowMs - sinceMs) === undefined
+  const usual = gapSince(isInFuture ? nowMs - assumedAgeMs(sinceMs - nowMs) : sinceMs, nowMs)
   if (rewound === undefined) return usual
   const afterEnd = gapSince(Math.min(rewound.endAtMs, nowMs), nowMs)
   return Math.min(Math.max(usual, rewound.idsGivenOut + afterEnd), gapRule.max)
