@@ -54,6 +54,7 @@ describe('down --purge', () => {
     const others = ['customers-1/contract.pdf', 'logs/nginx.log', 'payment/invoice']
     write(...others, 'customers-1/postgres/x', 'customers-1/postgres.log', 'customers-1/incoming/x')
     write('logs/buyer-0.log', 'logs/buyer-0.log.4', 'payment/ledger.jsonl', 'members.json')
+    write('customers-1/tail/95')
     const directory = new ClusterDirectory(folder)
     directory.secret()
     directory.holdDown('seller-3')

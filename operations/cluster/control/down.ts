@@ -140,8 +140,8 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
   for (const name of directory.replicaFolders()) {
     const replica = join(path, name)
     await removePostgresData(replica)
-    for (const transfer of ['incoming', 'outgoing']) {
-      rmSync(join(replica, transfer), { recursive: true, force: true })
+    for (const folder of ['incoming', 'outgoing', 'tail']) {
+      rmSync(join(replica, folder), { recursive: true, force: true })
     }
     rmSync(haltNotePath(path, name), { force: true })
     removeIfEmpty(replica)
