@@ -18,6 +18,7 @@ function officeWith(orders: Record<string, object[]> = {}) {
     listMails: answers({ mails: [] }),
     getOverview: answers({ mailsGivenUp: 0 }),
     listOutbox: answers({ mails: [] }),
+    countLostPayments: answers({ count: 0, amount: 0 }),
   }
   const products = {
     listWaitingOrders: async ({ trouble }: { trouble: string }) => ({

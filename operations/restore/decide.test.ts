@@ -17,20 +17,14 @@ import { readHorizon, storeUpTo } from './horizon.ts'
 import { gapFor } from './moment.ts'
 import { rememberPredecessors } from './predecessors.ts'
 import { readContents } from './restore.ts'
+import * as questions from '../../platform/terminal/confirm.ts'
+import * as output from '../../roles/cli/output.ts'
 import { saveUndone } from './until/report.ts'
 import { timeWithZone } from './until/time.ts'
 import { type Contents, payment, writePlain } from './until/rows.fixture.ts'
 
-const { confirm, said } = vi.hoisted(() => ({
-  confirm: vi.fn<(question: string) => Promise<boolean>>(),
-  said: [] as string[],
-}))
-vi.mock('../../platform/terminal/confirm.ts', () => ({ confirm }))
-vi.mock('../../roles/cli/output.ts', async (original) => ({
-  ...(await original()),
-  say: (text: string) => void said.push(text),
-}))
-
+const confirm = vi.fn<typeof questions.confirm>()
+const said: string[] = []
 const folder = folderForEach()
 const store = openFolderStore(folder)
 const directory = new ClusterDirectory(join(folder, 'data'))
@@ -48,10 +42,13 @@ beforeAll(async () => {
 beforeEach(() => {
   said.length = 0
   confirm.mockReset()
+  vi.spyOn(questions, 'confirm').mockImplementation(confirm)
+  vi.spyOn(output, 'say').mockImplementation((text) => void said.push(text))
   for (const stream of terminals) stream.isTTY = true
 })
 
 afterEach(() => {
+  vi.restoreAllMocks()
   for (const [place, stream] of terminals.entries()) stream.isTTY = wereTerminals[place] ?? false
 })
 
