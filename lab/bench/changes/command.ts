@@ -36,7 +36,8 @@ async function measure(flags: Flags, { signal, stops }: Scope): Promise<Report> 
   const folder = mkdtempSync(join(tmpdir(), 'agora-changes-'))
   stops.add(() => rmSync(folder, { recursive: true, force: true }))
   say('Starting SeaweedFS ...')
-  const weed = await startSeaweed(join(folder, 'weed'), flags.basePort + 7 * portsApart)
+  // The replicas of the fifth marketplace have ports up to ten places after the first.
+  const weed = await startSeaweed(join(folder, 'weed'), flags.basePort + 11 * portsApart)
   stops.add(weed.stop)
   const stage: Stage = { flags, folder, weed }
   const run = async (
