@@ -20,7 +20,7 @@ export function changesBench(): Command {
   const command = new Command('changes')
     .description('measure sending changes to the store, and rolling forward (Linux; weed in PATH)')
     .option('--only <list>', `some of ${parts.join(', ')}`, someOf(parts), [...parts])
-    .option('--release <folder>', 'also compare with this built checkout of another release')
+    .option('--release <folder>', 'idle: also count for this built checkout of another release')
     .option('--smallest', 'use marketplaces with one process of each kind')
     .option('--clients <n>', 'buyers', positive, 10)
     .option('--warm-up <n>', 'checkout: seconds before the first run', positive, 60)
@@ -36,7 +36,7 @@ async function measure(flags: Flags, { signal, stops }: Scope): Promise<Report> 
   const folder = mkdtempSync(join(tmpdir(), 'agora-changes-'))
   stops.add(() => rmSync(folder, { recursive: true, force: true }))
   say('Starting SeaweedFS ...')
-  // The replicas of the fifth marketplace have ports up to ten places after the first.
+  // Beyond the ports of the replicas of both marketplaces.
   const weed = await startSeaweed(join(folder, 'weed'), flags.basePort + 11 * portsApart)
   stops.add(weed.stop)
   const stage: Stage = { flags, folder, weed }
@@ -45,10 +45,11 @@ async function measure(flags: Flags, { signal, stops }: Scope): Promise<Report> 
     work: (stage: Stage, scope: Scope) => Promise<Report>,
   ): Promise<Report[]> =>
     flags.only.includes(part) ? [await inScope(signal, (scope) => work(stage, scope))] : []
-  // Counting takes hardly any processor time. Both must have ended before an error is thrown.
-  const together = [run('checkout', measureCheckout), run('idle', countIdleRequests)]
-  await Promise.allSettled(together)
-  const reports = [...(await Promise.all(together)), await run('rolling', measureRolling)].flat()
+  const reports = [
+    ...(await run('checkout', measureCheckout)),
+    ...(await run('idle', countIdleRequests)),
+    ...(await run('rolling', measureRolling)),
+  ]
   return {
     paragraphs: [machineLine(), ...reports.flatMap(({ paragraphs }) => paragraphs)],
     isFailed: reports.some(({ isFailed }) => isFailed),

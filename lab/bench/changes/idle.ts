@@ -16,12 +16,9 @@ import { buildsOf, newStore, type Stage } from './stage.ts'
 /** `name` is empty for the bucket itself, as in a listing. */
 type Request = { readonly method: string; readonly name: string }
 
-/** The marketplaces of the checkout, which run at the same time, take the ports before. */
-const firstPlace = 3
-
 export async function countIdleRequests(stage: Stage, scope: Scope): Promise<Report> {
   const builds = buildsOf(stage.flags)
-  const counting = builds.map((setup, place) => countOf(setup, firstPlace + place, stage, scope))
+  const counting = builds.map((setup, place) => countOf(setup, place, stage, scope))
   await Promise.allSettled(counting)
   const all = await Promise.all(counting)
   const kindOf = ({ method, name }: Request): string =>

@@ -57,6 +57,7 @@ export async function measureRolling(stage: Stage, scope: Scope): Promise<Report
         `${ratio('purchases')} times the purchases take ${ratio('allMiB')} times the memory ` +
         `(${ratio('ownMiB')} in Node).`,
       `${toTheEnd.errorCount} of ${toTheEnd.all.calls} calls have failed.`,
+      ...Object.entries(toTheEnd.errors).map(([error, count]) => `${error}: ${count}`),
     ],
     isFailed: toTheEnd.errorCount > 0 || all.purchases === 0,
   }
