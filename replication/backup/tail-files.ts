@@ -12,7 +12,7 @@ const fileBytes = 256 * 1024
 const FEW_FILES = 64
 const answerMaxBytes = 2 ** 20
 /** After a write, further entries wait this long. A write for each batch would cost 3 % of a checkout. */
-const GATHER_MS = 100
+const GATHER_MS = 1_000
 
 export type TailEntry<C> = readonly [index: number, commands: readonly C[]]
 

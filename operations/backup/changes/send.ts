@@ -1,6 +1,7 @@
 /** Sends the changes into the store for as long as the duty `backups` runs, and once more at its end. */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { setFlagsFromString } from 'node:v8'
 import { backoff } from '../../../common/backoff.ts'
 import { AppError, messageOf } from '../../../common/errors.ts'
 import { pause, unlessAborted } from '../../../platform/abort.ts'
@@ -40,6 +41,9 @@ export type Sending = {
 /** Never rejects. */
 export async function sendChanges(sending: Sending): Promise<void> {
   const { config, signal, onProblem } = sending
+  // V8 keeps the heap of a quiet process so tight that each piece would cause a full collection,
+  // which costs as much as the piece.
+  setFlagsFromString('--heap-growing-percent=60')
   const ending = new AbortController()
   let timer: NodeJS.Timeout | undefined
   const endSoon = (): void => {
