@@ -54,8 +54,8 @@ describe('automatic backups', needs(program('weed')), () => {
     await until(async () => ((await stored())[0]?.takenAtMs ?? 0) > sinceMs, 'a backup is stored')
   }
   async function status() {
-    const processes = JSON.parse((await cluster.agoraMeanwhile(['status', '-o', 'json'])).stdout)
-    const [{ warnings, replication }] = processes
+    const { stdout } = await cluster.agoraMeanwhile(['status', '-o', 'json', '--wait', '240'])
+    const [{ warnings, replication }] = JSON.parse(stdout)
     const found: string[] = warnings.map((warning: Warning) => warning.found)
     // On a slow machine, the short interval of this test is lengthened.
     return {

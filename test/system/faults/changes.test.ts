@@ -24,6 +24,7 @@ import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { until } from '../../../platform/until.ts'
 import type { ReplicaStatus } from '../../../replication/replica/status.ts'
 import type { Command } from '../../../replication/state-machine/application.ts'
+import { memberWithRole } from '../../e2e/outages.ts'
 import { newBuyer, uniqueName } from '../../e2e/people.ts'
 import { startWorkload } from '../../e2e/workload.ts'
 import { halfPurchases } from './backups.ts'
@@ -52,7 +53,7 @@ const newest = async () => (await backups())[0] as StoredBackup
 const lastOf = <One>(all: readonly One[]) => all.at(-1) as One
 
 async function replicas(): Promise<(ReplicaStatus & { name: string })[]> {
-  const { stdout } = await cluster.agoraMeanwhile(['status', '-o', 'json'])
+  const { stdout } = await cluster.agoraMeanwhile(['status', '-o', 'json', '--wait', '240'])
   const processes: { name: string; replication?: ReplicaStatus }[] = JSON.parse(stdout)
   return processes.flatMap(({ name, replication }) => (replication ? { name, ...replication } : []))
 }
@@ -160,10 +161,8 @@ it('are not sent while nobody trades, also after a backup', async () => {
 it('go on without a new backup through elections, restarts and a change of members', async () => {
   const before = await backups()
   await trade(100, async () => {
-    const { name } = lastOf(
-      (await replicas()).filter((one) => one.protocolDetails.role === 'leader'),
-    )
-    for (const one of [name, 'customers-0', 'payment']) cluster.signal(one, 'SIGKILL')
+    const leader = await memberWithRole(cluster, 'leader')
+    for (const one of [leader, 'customers-0', 'payment']) cluster.signal(one, 'SIGKILL')
     for (const words of [
       ['members', 'products', 'add', `3-127.0.0.1:${firstPort + 1_195}`],
       ['members', 'products', 'remove', '0'],
