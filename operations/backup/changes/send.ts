@@ -10,7 +10,7 @@ import { hideSecrets } from '../../../platform/secrets/hide.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
 import { withPresentMembers } from '../../cluster/groups/present.ts'
-import { workFolderIn } from '../../cluster/status/backups-state.ts'
+import { unsentAtStop, workFolderIn } from '../../cluster/status/backups-state.ts'
 import { readStatus } from '../../cluster/status/status.ts'
 import { marketplaceIdOf } from '../automatic/marketplace.ts'
 import { requireDisk } from '../automatic/missing-disk.ts'
@@ -70,6 +70,7 @@ export async function sendChanges(sending: Sending): Promise<void> {
     }
     await pause(Math.max(0, startedAtMs + roundMs - performance.now()), signal)
   }
+  if (rounds.isWaiting) onProblem(unsentAtStop)
   clearTimeout(timer)
   rounds.disconnect()
 }
@@ -94,6 +95,10 @@ class Rounds {
 
   get isFailing(): boolean {
     return this.#failures > 0
+  }
+
+  get isWaiting(): boolean {
+    return this.#sender?.isWaiting ?? false
   }
 
   async next({ isLast }: { readonly isLast: boolean }): Promise<void> {

@@ -23,6 +23,7 @@ import {
   signalProcess,
   terminate,
 } from '../processes/running.ts'
+import { lastBackupsState, readBackupsState, unsentAtStop } from '../status/backups-state.ts'
 import { keepSecret, secretFiles, whoNeedsSecret } from '../secrets/keep.ts'
 
 /** Longer than the supervisor needs to stop all groups, one after the other. */
@@ -46,6 +47,7 @@ type DownOptions = { readonly purge: boolean }
 async function downOne(directory: ClusterDirectory, { purge }: DownOptions): Promise<number> {
   // Servers first, then the replicas that they call.
   const running = runningParts(directory).toReversed()
+  const wasSending = readBackupsState(directory.path) !== undefined
   for (const part of running) if (!(await stopSupervisor(part))) return exitCodes.error
   const { stopped, elsewhere } = await stopLeftovers(directory)
   if (elsewhere !== undefined) {
@@ -56,6 +58,9 @@ async function downOne(directory: ClusterDirectory, { purge }: DownOptions): Pro
     say(`${running.length > 0 ? 'Also stopped' : 'Stopped'}: ${stopped.join(', ')}`)
   else if (running.length === 0) say(`No cluster is running in ${directory.path}.`)
   if (purge) await deleteData(directory)
+  else if (wasSending && lastBackupsState(directory.path)?.changesProblem === unsentAtStop) {
+    say(unsentAtStop)
+  }
   return exitCodes.ok
 }
 

@@ -31,6 +31,11 @@ const stateSchema = z.object({
 
 export type BackupsState = z.infer<typeof stateSchema>
 
+/** The `changesProblem` of a process that has stopped before it could send all. */
+export const unsentAtStop =
+  'The last changes have not reached the store of backups. They follow at the next start. ' +
+  'Until then, a restore lacks them, so keep this data.'
+
 /** It also holds a backup until that is in the store. */
 export const workFolderIn = (dataDir: string): string => join(dataDir, 'automatic-backups')
 
@@ -39,7 +44,11 @@ export const backupsStatePath = (dataDir: string): string =>
 
 /** Undefined: this machine takes no backups, or a later version has written the file. */
 export function readBackupsState(dataDir: string): BackupsState | undefined {
-  if (!isOnDuty(dataDir, 'backups')) return undefined
+  return isOnDuty(dataDir, 'backups') ? lastBackupsState(dataDir) : undefined
+}
+
+/** Also of a process that has ended. */
+export function lastBackupsState(dataDir: string): BackupsState | undefined {
   try {
     return stateSchema
       .extend({ version: z.literal(version) })

@@ -197,6 +197,18 @@ it('wait while the disk of the store is missing, say so, and catch up', async ()
   expect(await backups()).toEqual(before)
 })
 
+it('that are unsent at a stop are named by down, and follow at the next start', async () => {
+  await untilSaved()
+  renameSync(storePath, `${storePath}.away`)
+  const isStored = await signUp()
+  const { stderr } = await cluster.agoraMeanwhile(['down'])
+  renameSync(`${storePath}.away`, storePath)
+  await cluster.stop()
+  await cluster.start()
+  expect(stderr).toContain('The last changes have not reached the store')
+  await until(isStored, 'the account is stored')
+})
+
 async function expectNewStream(above: number): Promise<void> {
   await until(async () => (await newest()).serial > above, 'a backup is stored')
   await untilSaved()
