@@ -19,6 +19,9 @@ type Reach = {
   readonly problem: string | null
 }
 
+const unverified =
+  'This list does not show whether each file is sound. A rehearsal does: --rehearse'
+
 const iso = (atMs: number): string => new Date(atMs).toISOString()
 
 /**
@@ -51,7 +54,7 @@ export async function listBackups(
     ...all.map(
       (one) => `${one.name}  ${formatSize(one.sizeBytes).padStart(8)}  ${contentsOf(one)}`,
     ),
-    ...(changes.length === 0 ? [] : ['', ...changes.map(describeReach)]),
+    ...(changes.length === 0 ? [] : ['', ...changes.map(describeReach), unverified]),
   ]
   const text = lines.join('\n') || `There is no backup in ${store.place}.`
   printResult(options, { backups, changes }, text)
@@ -72,7 +75,10 @@ function reachOf({ marketplace, backups, end }: OpenHistory): Reach | undefined 
 }
 
 function describeReach({ marketplace, from, until, problem }: Reach): string {
-  const [first, last] = [shownTime(from), shownTime(until)]
+  const [first, last] = [
+    shownTime(iso(Math.ceil(Date.parse(from) / 1_000) * 1_000)),
+    shownTime(until),
+  ]
   const reach = `The changes of ${marketplace} reach to ${last}. --until can go back to ${first}.`
   return problem === null ? reach : `${reach} ${problem}`
 }

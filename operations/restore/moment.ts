@@ -41,6 +41,13 @@ export async function reachMoment({ found, changes }: Source, options: Options):
   const leavesOut = changes?.untilMs !== undefined || rolled.laterBackup !== undefined
   const rewound =
     changes && leavesOut ? await rewind(found, { ...unpacking, ...changes }) : undefined
+  // A mistyped day or zone would bring back what the operator wants to undo.
+  if (rewound === undefined && (changes?.untilMs ?? 0) > Date.now()) {
+    throw new UsageError(
+      'That time is in the future, so nothing was changed. Check its day and its zone. For all ' +
+        'that the store has: --until now',
+    )
+  }
   return { atMs: rolled.reachedAtMs, rewound, fileId: (await readHeader(path)).id }
 }
 

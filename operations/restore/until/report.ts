@@ -74,7 +74,7 @@ export function uncheckedLines(unchecked: Unchecked | undefined): string[] {
   return [
     ...unchecked.problems,
     `So payments, payouts and erasures after ${time} cannot be checked in full.`,
-    'Look for later payouts in the statements of your bank.',
+    'Look for later payouts in the statements of your bank, and ask the sellers for later orders.',
   ]
 }
 

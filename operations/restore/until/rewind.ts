@@ -35,8 +35,8 @@ export async function rewind(found: Found, given: Given): Promise<Rewound | unde
   const { ends, unchecked } = await readEnds(found, { ...given, path: scratch, moment })
   const endAtMs = Date.parse((ends.at(-1) ?? moment).header.takenAt)
   for (const line of uncheckedLines(unchecked)) say(line)
-  if (ends.every(({ header }) => header.id === moment.header.id)) {
-    if (unchecked === undefined) say('The store has nothing after that time, so nothing is undone.')
+  if (unchecked === undefined && ends.every(({ header }) => header.id === moment.header.id)) {
+    say('The store has nothing after that time, so nothing is undone.')
     return undefined
   }
   const { payments, ...later } = compare(moment, ends)
@@ -45,6 +45,7 @@ export async function rewind(found: Found, given: Given): Promise<Rewound | unde
     await copyWithPayments(path, scratch, { header: { ...moment.header, id }, payments })
     renameSync(scratch, path)
   }
+  if (endAtMs === Date.parse(moment.header.takenAt)) return { ...later, endAtMs, unchecked }
   say(`From then to ${timeWithZone(endAtMs)}, all is undone, except for payments and erasures.
   Payments that are new or have changed, and stay so: ${later.changedPayments}
   Accounts that were deleted: ${later.deleted.length}. Addresses: ${later.addresses.length}

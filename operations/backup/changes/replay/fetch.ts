@@ -60,7 +60,7 @@ export async function* fetchPieces(
 async function fetchOne({ name }: StoredPiece, job: Job): Promise<FetchedPiece> {
   const path = join(job.folder, `${name}.gz`)
   const chunks = untilAborted(job.store.read(name), job.signal)
-  const advice = 'If you have another copy of it, put that in its place.'
+  const advice = 'The later changes need it.'
   const manifest = await unsealPiece({ name, chunks, advice }, job.key, path)
   // Names are not signed, so anybody who can write to the store could pass off another piece.
   const signedName = pieceName(manifest.marketplace, manifest.serial)
