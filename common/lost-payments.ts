@@ -33,6 +33,16 @@ export type Goods<Line extends SoldLine = SoldLine> = {
 
 export const noGoods: Goods<never> = { lines: [], postage: [] }
 
+/** A purchase that `restore --until` has undone, without what was refunded of it. */
+export type UndonePurchase = Goods & { readonly buyerId: number }
+
+/** With lists that a gRPC message accepts. */
+export const goodsMessage = <Known extends Goods>(goods: Known) => ({
+  ...goods,
+  lines: [...goods.lines],
+  postage: [...goods.postage],
+})
+
 export const costOf = ({ lines, postage }: Goods): number =>
   lines.reduce((sum, { price, quantity }) => sum + price * quantity, sumOfPostage(postage))
 

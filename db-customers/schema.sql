@@ -336,6 +336,7 @@ CREATE TABLE IF NOT EXISTS state.lost_payments (
   charged_at_ms bigint NOT NULL,
   found_at_ms   bigint NOT NULL,
   booked        jsonb  NOT NULL,
+  undone        jsonb,
   state         text   COLLATE "C" NOT NULL,
   credits       jsonb  NOT NULL
 );

@@ -4,7 +4,13 @@
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { lostKinds, type LostState, lostStates, waitingStates } from '../../common/lost-payments.ts'
+import {
+  goodsMessage,
+  lostKinds,
+  type LostState,
+  lostStates,
+  waitingStates,
+} from '../../common/lost-payments.ts'
 import { AMOUNT_MAX } from '../../common/money.ts'
 import { senderPattern } from '../../common/orders/shipping.ts'
 import {
@@ -50,6 +56,11 @@ const sender = z.string().regex(senderPattern)
 const units = z.object({ itemId: field.itemId, quantity: field.quantity })
 const listOf = <Entry>(entry: z.ZodType<Entry>) => z.array(entry).max(field.CART_LINES_MAX)
 
+const goods = z.object({
+  lines: listOf(units.extend({ sender, price: amount })),
+  postage: listOf(z.object({ sender, amount })),
+})
+
 const finding = z.object({
   id,
   kind: z.enum(lostKinds),
@@ -59,10 +70,8 @@ const finding = z.object({
   amount,
   amountLeft: amount,
   chargedAtMs: integer(0, Number.MAX_SAFE_INTEGER),
-  booked: z.object({
-    lines: listOf(units.extend({ sender, price: amount })),
-    postage: listOf(z.object({ sender, amount })),
-  }),
+  booked: goods,
+  undone: goods.extend({ buyerId: integer(0, Number.MAX_SAFE_INTEGER) }).nullish(),
 })
 
 const credit = z.object({
@@ -155,7 +164,8 @@ async function record(
     state: 'open',
     credits: [],
   } as const
-  const row = { ...(earlier ?? first), kind, amount_left, booked }
+  const undone = found.undone ?? earlier?.undone ?? null
+  const row = { ...(earlier ?? first), kind, amount_left, booked, undone }
   tables.put(lostPayments, row)
   return succeed(row)
 }
@@ -214,7 +224,7 @@ async function list(
 }
 
 function lostPaymentMessage(row: LostPaymentRow): LostPayment__Output {
-  const { id, kind, amount, state, booked, credits } = row
+  const { id, kind, amount, state, booked, undone, credits } = row
   return {
     id,
     kind,
@@ -225,7 +235,8 @@ function lostPaymentMessage(row: LostPaymentRow): LostPayment__Output {
     amountLeft: row.amount_left,
     chargedAtMs: row.charged_at_ms,
     foundAtMs: row.found_at_ms,
-    booked: { lines: [...booked.lines], postage: [...booked.postage] },
+    booked: goodsMessage(booked),
+    undone: undone && goodsMessage(undone),
     state,
     credits: credits.map((credit) => ({ ...credit, lines: [...credit.lines] })),
   }

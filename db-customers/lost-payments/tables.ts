@@ -1,6 +1,18 @@
 /** The table of lost payments. A row has no personal data, and stays, because the audit needs it. */
-import type { Credit, Goods, LostKind, LostState } from '../../common/lost-payments.ts'
-import { defineTable, jsonb, type RowOf, text } from '../../platform/postgres/tables/tables.ts'
+import type {
+  Credit,
+  Goods,
+  LostKind,
+  LostState,
+  UndonePurchase,
+} from '../../common/lost-payments.ts'
+import {
+  defineTable,
+  jsonb,
+  nullable,
+  type RowOf,
+  text,
+} from '../../platform/postgres/tables/tables.ts'
 
 export const lostPayments = defineTable({
   name: 'state.lost_payments',
@@ -21,6 +33,8 @@ export const lostPayments = defineTable({
     found_at_ms: 'bigint',
     /** The sales that the products groups still have, as after a salvage. */
     booked: jsonb<Goods>(),
+    /** Null unless the store of backups had the purchase. */
+    undone: nullable(jsonb<UndonePurchase>()),
     state: text<LostState>(),
     /** From `keeping` on. */
     credits: jsonb<readonly Credit[]>(),

@@ -13,6 +13,7 @@ import { endRestore, fillAll, needsSettling, type RestoreOptions } from './resto
 import { disputedIn } from '../settle/disputes.ts'
 import { settle } from '../settle/settle.ts'
 import { type Erasures, repeatErasures } from './until/erasures.ts'
+import type { Later } from './until/later.ts'
 
 export type Outcome = {
   readonly audit: AuditReport
@@ -20,11 +21,17 @@ export type Outcome = {
   readonly pausedPartners: readonly string[]
 }
 
+/** What `--until` has found in the time that it undoes. */
+type Rewinding = {
+  readonly erasures?: Erasures | undefined
+  readonly undone?: Later['undone'] | undefined
+}
+
 /** `path` is that of an ordinary backup. It can be repeated. Throws UsageError or AppError. */
 export async function fillAndAudit(
   cluster: Cluster,
   path: string,
-  options: RestoreOptions & PictureSource & { readonly erasures?: Erasures | undefined },
+  options: RestoreOptions & PictureSource & Rewinding,
 ): Promise<Outcome> {
   const { contents, wasInterrupted } = await fillAll(cluster, path, options)
   if (wasInterrupted || needsSettling(cluster, contents, options)) {

@@ -110,7 +110,8 @@ function fill({ cluster, moment, gap, undelete }: Job, options: SealedOptions): 
     ...rewound,
     deleted: rewound.deleted.filter(({ by }) => !(undelete && by)),
   }
-  return fillAndAudit(cluster, plainPathIn(cluster.directory), { ...options, gap, erasures })
+  const all = { ...options, gap, erasures, undone: rewound?.undone }
+  return fillAndAudit(cluster, plainPathIn(cluster.directory), all)
 }
 
 async function finish(job: Job, outcome: Outcome, options: SealedOptions): Promise<number> {

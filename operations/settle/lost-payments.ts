@@ -1,5 +1,11 @@
 /** Records the money that settling leaves to the operator, so that it waits in the office. */
-import { type Goods, type LostKind, noGoods } from '../../common/lost-payments.ts'
+import {
+  type Goods,
+  goodsMessage,
+  type LostKind,
+  noGoods,
+  type UndonePurchase,
+} from '../../common/lost-payments.ts'
 import { isLateWinId } from '../../common/orders/refunds.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
 import { ifUpgraded, type RecordsCall } from '../../office/work/money/lost/records.ts'
@@ -76,10 +82,13 @@ export async function recordLost(
   call: RecordsCall,
   books: PurchaseBooks,
   differences: readonly Difference[],
+  undone?: UndonePurchase,
 ): Promise<void> {
   for (const { booked, ...finding } of lostIn(books, differences)) {
-    const goods = { lines: [...booked.lines], postage: [...booked.postage] }
-    const request = { context: newWrite(), ...finding, purchaseId: books.id, booked: goods }
+    const request = {
+      ...{ context: newWrite(), ...finding, purchaseId: books.id, booked: goodsMessage(booked) },
+      undone: undone && finding.kind === 'payment' ? goodsMessage(undone) : null,
+    }
     await ifUpgraded(call, (group, to) => group.recordLostPayment(request, to), undefined)
   }
 }

@@ -23,6 +23,7 @@ import { asNumbers, keysOf, type Sources } from '../audit/sources.ts'
 import { callAllGroups } from '../backup/group-calls.ts'
 import { adviceOn, adviceWithoutBooks, portalOrderAdvice } from './advice.ts'
 import { endWaiting, requireSettleable } from './binding.ts'
+import type { UndonePurchase } from '../../common/lost-payments.ts'
 import { voidOtherCheckouts } from './checkouts.ts'
 import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
 import { giveBack } from './give-back.ts'
@@ -41,6 +42,8 @@ type SettleOptions = {
   readonly isRecorded?: boolean
   /** Checkouts at Stripe that their purchases do not have, and whose money is to go back. */
   readonly unwanted?: readonly string[]
+  /** By their ids. They tell what lost payments were for. */
+  readonly undone?: ReadonlyMap<string, UndonePurchase> | undefined
 }
 
 /**
@@ -147,7 +150,7 @@ async function withParts<Result>(
 async function settleAll(
   cluster: Cluster,
   parts: Parts,
-  { unwanted = [] }: SettleOptions,
+  { unwanted = [], undone }: SettleOptions,
 ): Promise<SettleReport> {
   const { sources, call } = parts
   const look = async () => {
@@ -174,7 +177,7 @@ async function settleAll(
       : settlePurchase(books, parts.steps)
     await carryOut(purchaseId, settling)
   }
-  await listLost(disputedIn(before).keys(), parts)
+  await listLost(disputedIn(before).keys(), parts, undone)
   const voided = await decideToVoid(unwanted, call)
   for (const id of sources.stripe?.withUnrecorded ?? []) {
     const [{ books } = {}] = await purchases(sources).look([id])
@@ -199,10 +202,15 @@ async function settleAll(
 }
 
 /** Records what is left of these purchases, and ends the cases that the provider has ended. */
-async function listLost(purchaseIds: Iterable<string>, { sources, call }: Parts): Promise<void> {
+async function listLost(
+  purchaseIds: Iterable<string>,
+  { sources, call }: Parts,
+  undone: SettleOptions['undone'],
+): Promise<void> {
   for (const id of purchaseIds) {
     const { books, differences = [] } = (await lookAt(id, purchases(sources))) ?? {}
-    if (books !== undefined && !isPortalOrder(id)) await recordLost(call, books, differences)
+    if (books !== undefined && !isPortalOrder(id))
+      await recordLost(call, books, differences, undone?.get(id))
   }
   requireStripe(sources)
   // A key can follow only the payments of its own mode. The list says so about the others.

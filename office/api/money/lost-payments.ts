@@ -90,7 +90,7 @@ export const lostPayment = z
     paidAt: time.nullable(),
     cardLast4: z.string().nullable(),
     buyer: z.object({ name: z.string(), email: z.string() }).nullable().meta({
-      description: "As given on Stripe's page. Agora does not store it.",
+      description: "As given on Stripe's page, or else the username of an undone purchase.",
     }),
     address: z.array(z.string()).meta({ description: 'For shipping, if Stripe has one.' }),
     description: z.string().nullable().meta({ description: 'If the lines are not known.' }),

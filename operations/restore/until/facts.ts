@@ -2,6 +2,9 @@
 import { assert } from '../../../common/assert.ts'
 import { itemId } from '../../../common/ids.ts'
 import { type PayoutState, payoutIdOf } from '../../../common/ledger/payouts.ts'
+import type { SoldLine, UndonePurchase } from '../../../common/lost-payments.ts'
+import type { Money } from '../../../common/money.ts'
+import { postageLeftIn, senderOf } from '../../../common/orders/shipping.ts'
 import { idCounters as ofCustomers } from '../../../db-customers/api.ts'
 import { entryCounter, idCounters as ofProducts } from '../../../db-products/api.ts'
 import type { AccountKey } from '../../../office/api/requests.ts'
@@ -65,6 +68,10 @@ const nothing = () => ({
   addresses: new Map<string, Address>(),
   /** The ids that purchases name, and those of partners' addresses that were erased. */
   usedAddresses: new Set<string>(),
+  /** Those of an end are not kept. */
+  purchaseIds: new Set<string>(),
+  /** Of an end: those that the moment lacks. */
+  laterPurchases: new Map<string, UndonePurchase>(),
   orders: new Map<number, Order>(),
   payouts: new Map<string, Payout>(),
   actions: [] as Action[],
@@ -120,9 +127,11 @@ const readers: Readonly<Record<string, (row: Fields, found: Found, context: Cont
   dropped_addresses({ id = '' }, { usedAddresses }) {
     usedAddresses.add(id)
   },
-  purchases({ delivery }, { usedAddresses }) {
+  purchases({ id = '', delivery, ...row }, found, { earlier }) {
     const addressId = delivery && JSON.parse(delivery)?.addressId
-    if (addressId) usedAddresses.add(addressId)
+    if (addressId) found.usedAddresses.add(addressId)
+    if (earlier === undefined) found.purchaseIds.add(id)
+    else if (!earlier.purchaseIds.has(id)) found.laterPurchases.set(id, undoneIn(row))
   },
   actions({ serial, at_ms, operator = '', action = '', subject = '', ...row }, { actions }) {
     const note = row.account_id === undefined ? (row.note ?? '') : ''
@@ -151,6 +160,25 @@ const readers: Readonly<Record<string, (row: Fields, found: Found, context: Cont
     const state = row.state as PayoutState
     payouts.set(id, { id, amount: Number(row.amount), state, reference, reason })
   },
+}
+
+type StoredLine = Pick<SoldLine, 'itemId' | 'quantity'> & {
+  readonly sellerId: number | null
+  readonly price: Money | null
+  readonly soldBy?: string
+  readonly refunded?: number
+}
+
+/** A line has no seller and no price until it is reserved. */
+function undoneIn({ buyer_id = '0', lines = '[]', postage = 'null' }: Fields): UndonePurchase {
+  const sold = (JSON.parse(lines) as StoredLine[]).flatMap((line) => {
+    const { itemId, sellerId, soldBy, price, refunded = 0 } = line
+    const quantity = line.quantity - refunded
+    if (sellerId === null || price === null || quantity === 0) return []
+    return { itemId, sender: senderOf(sellerId, soldBy), quantity, price: price.amount }
+  })
+  const left = postageLeftIn({ postage: JSON.parse(postage) })
+  return { buyerId: Number(buyer_id), lines: sold, postage: left }
 }
 
 type StoredShipment = Pick<Shipment, 'carrier' | 'trackingNumber'> & {

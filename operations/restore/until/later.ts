@@ -2,6 +2,7 @@
  * Compares the moment to which `--until` goes back with the end of the store. That finds what must
  * not be undone, or not in silence: payments, erasures, payouts, and ids that were given out.
  */
+import type { UndonePurchase } from '../../../common/lost-payments.ts'
 import { backupAction } from '../../../db-customers/api.ts'
 import { automaticOperator } from '../../../office/work/audit-log.ts'
 import { subjectOf } from '../../../office/work/names.ts'
@@ -29,6 +30,8 @@ export type Later = {
   /** The orders that were open at the moment, each with only its later shipments. */
   readonly shipped: readonly Order[]
   readonly payouts: readonly LaterPayout[]
+  /** The purchases that the moment lacks, by their ids. */
+  readonly undone: ReadonlyMap<string, UndonePurchase>
   /** Oldest first, and without backups. */
   readonly actions: readonly Action[]
   /** The most ids that were given out of any one kind. */
@@ -61,6 +64,7 @@ export function compare(moment: Facts, ends: readonly Facts[]): Later {
     ),
     shipped: shipped.filter(({ shipments }) => shipments.length > 0),
     payouts: laterPayouts(moment, ends),
+    undone: new Map(ends.flatMap(({ laterPurchases }) => [...laterPurchases])),
     actions,
     idsGivenOut: Math.max(0, ...givenOut),
     payments,

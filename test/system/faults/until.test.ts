@@ -47,8 +47,8 @@ type Ordered = {
   readonly orderId: number
 }
 
-async function order(username: string): Promise<Ordered> {
-  const buyer = await newBuyer(report, username)
+async function order(username: string, known?: BuyerClient): Promise<Ordered> {
+  const buyer = known ?? (await newBuyer(report, username))
   await buyer.addToCart(itemId, 1)
   await buyer.setDelivery({ address })
   const { id: purchaseId } = await buyCart(buyer)
@@ -137,13 +137,15 @@ describe('./agora restore --until', { ...needs(linux), timeout: 600_000 }, () =>
     await machine.run(['down', '--purge'])
   }, 600_000)
 
-  it('says how to make room, and refuses a time before the oldest backup', async () => {
+  it('says how to make room, and refuses a time before the oldest backup or in the future', async () => {
     expect((await machine.run([...restore, '--until', time])).said).toContain(
       'mv .agora .agora-old',
     )
     await stopAndMoveTo('.agora-old')
     const { code, said } = await machine.run([...restore, '--until', '2020-01-01 12:00'])
     expect([code, said]).toEqual([2, expect.stringContaining('oldest')])
+    const late = await machine.run([...restore, '--until', '2999-01-01 12:00'])
+    expect([late.code, late.said]).toEqual([2, expect.stringContaining('in the future')])
   })
 
   it('names a damaged piece, with a command that restores what is sound', async () => {
@@ -155,6 +157,8 @@ describe('./agora restore --until', { ...needs(linux), timeout: 600_000 }, () =>
     const [, advised = ''] = /^ {2}\.\/agora (restore .*)$/m.exec(refused.said) ?? []
     const { code, said } = await machine.run(advised.split(' '))
     writeFileSync(join(folder, name), bytes)
+    const undone = readFileSync(join(machine.folder, '.agora-rehearsal/undone.txt'), 'utf8')
+    expect(undone).toContain('cannot be checked')
     await machine.succeed(['down', '--purge', '--data-dir', '.agora-rehearsal'])
     expect([refused.code, refused.said]).toEqual([2, expect.stringContaining(name)])
     expect([code, said]).toEqual([0, expect.stringMatching(/cannot be checked.*no differences/s)])
@@ -186,9 +190,10 @@ describe('./agora restore --until', { ...needs(linux), timeout: 600_000 }, () =>
     expect(await seller.getOrder(refunded.orderId)).toMatchObject({ state: 'cancelled' })
     const ledger = readFileSync(join(directory.path, 'payment/ledger.jsonl'), 'utf8')
     expect(ledger.match(/"type":"refund"/g)).toHaveLength(1)
-    expect((await json('lost-payments')).items).toMatchObject([{ id: latecomer.purchaseId }])
+    const lines = [{ itemId, quantity: 1, seller: { username: 'ada' } }]
+    expect((await json('lost-payments')).items).toMatchObject([{ id: latecomer.purchaseId, lines }])
     await machine.succeed(['lost-payments', 'refund', latecomer.purchaseId])
-    expect((await order('newcomer')).orderId).toBeGreaterThan(latecomer.orderId)
+    expect((await order('keeper', keeper.buyer)).orderId).toBeGreaterThan(latecomer.orderId)
 
     expect((await machine.run(['payouts', 'run'])).said).toContain('Payouts are locked')
     await machine.succeed(['payouts', 'enter', payoutId, '10.00', '--reference', 'Bank 7'])
@@ -205,10 +210,14 @@ describe('./agora restore --until', { ...needs(linux), timeout: 600_000 }, () =>
     for (const name of ['leaver', 'victim']) {
       await expect(logIn(name)).rejects.toMatchObject({ status: 401 })
     }
-    // That of the latecomer is refunded, and that of the newcomer is undone now.
+    // That of the latecomer is refunded, and the keeper's second one is undone now.
     const { items } = await json('lost-payments')
-    expect(items).toHaveLength(1)
+    expect(items).toMatchObject([{ buyer: { name: 'keeper' } }])
     expect(items[0].id).not.toBe(latecomer.purchaseId)
+    const { quantity } = (await seller.getItem(itemId)).item
+    await machine.succeed(['lost-payments', 'keep', items[0].id])
+    expect((await seller.getItem(itemId)).item.quantity).toBe(quantity - 1)
+    await machine.succeed(['audit'])
     for (const old of ['.agora-old', '.agora-old-2']) {
       await machine.succeed(['down', '--purge', '--data-dir', old])
     }

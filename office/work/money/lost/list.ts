@@ -7,8 +7,8 @@ import { hasLiveKey } from '../../../../integrations/stripe/config.ts'
 import type { PageBody } from '../../../../roles/api/bodies.ts'
 import { timeOf } from '../../../../roles/server/wire.ts'
 import type { LostPaymentBody } from '../../../api/money/lost-payments.ts'
-import { type CursorQuery, page } from '../../../api/requests.ts'
-import { lookUpNames, sellerOf } from '../../names.ts'
+import { type AccountKey, type CursorQuery, page } from '../../../api/requests.ts'
+import { buyerOf, lookUpNames, sellerOf } from '../../names.ts'
 import { checked, type OfficeCall, pageOf, unlessNotFound } from '../../office.ts'
 import { dashboardUrl } from '../problems.ts'
 import { moneyAt, readSums } from '../sums.ts'
@@ -72,7 +72,8 @@ export async function planFor(call: OfficeCall, { lost, details }: Followed): Pr
   ) {
     return nothingToCredit
   }
-  const plan = planOf({ ...details, booked: lost.booked })
+  const goods = details.goods ?? lost.undone ?? undefined
+  const plan = planOf({ ...details, goods, booked: lost.booked })
   const known = await Promise.all((plan.shares ?? []).map((one) => canBePaid(call, one.sellerId)))
   return known.every(Boolean) ? plan : { ...plan, shares: undefined }
 }
@@ -94,8 +95,9 @@ export async function canBePaid(call: OfficeCall, id: number): Promise<boolean> 
 
 async function bodyOf(call: OfficeCall, seen: Seen): Promise<LostPaymentBody> {
   const { lost, details, failure } = seen
-  const { id, kind, purchaseId, checkoutId, booked } = lost
-  const { name, email, goods = booked } = details
+  const { id, kind, purchaseId, checkoutId, booked, undone } = lost
+  const { email, goods = undone ?? booked } = details
+  const name = details.name || (await usernameOf(call, buyerOf(undone ?? {})))
   const money = moneyAt(call)
   const plan = await planFor(call, seen)
   const { lines, nameOf } = await linesOf(call, goods.lines, lost)
@@ -126,6 +128,10 @@ async function bodyOf(call: OfficeCall, seen: Seen): Promise<LostPaymentBody> {
     advice: adviceOn(lost),
     missing: failure === undefined ? [] : [`The provider's details are missing. ${failure}`],
   }
+}
+
+async function usernameOf(call: OfficeCall, key: AccountKey | undefined): Promise<string> {
+  return (await lookUpNames(call, [key]))(key)?.username ?? ''
 }
 
 type Line = SoldLine & { readonly name?: string }

@@ -113,6 +113,7 @@ export const officeStory = story({
       amount,
       chargedAtMs: 1,
       booked,
+      undone: { ...booked, buyerId: 1 },
     })
     const credits = times(2 * CART_LINES_MAX, (sellerId) => {
       return { sellerId, goods: amount, postage: amount, lines: sellerId % 2 ? [units] : [] }

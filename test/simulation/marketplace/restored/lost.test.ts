@@ -10,7 +10,7 @@ import { act, tell } from './stories.ts'
 const postage = { seen: 30, paid: 30 }
 
 function withLost(books: PurchaseBooks, state: LostState): PurchaseBooks {
-  const rest = { purchaseId: books.id, foundAtMs: 0, state, credits: [] }
+  const rest = { purchaseId: books.id, foundAtMs: 0, state, undone: null, credits: [] }
   return { ...books, lost: lostIn(books, checkPurchase(books)).map((one) => ({ ...one, ...rest })) }
 }
 
