@@ -2,6 +2,7 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { PassThrough } from 'node:stream'
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { HOUR_MS } from '../../common/time.ts'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
@@ -17,13 +18,11 @@ import { readHorizon, storeUpTo } from './horizon.ts'
 import { gapFor } from './moment.ts'
 import { rememberPredecessors } from './predecessors.ts'
 import { readContents } from './restore.ts'
-import * as questions from '../../platform/terminal/confirm.ts'
-import * as output from '../../roles/cli/output.ts'
 import { saveUndone } from './until/report.ts'
 import { timeWithZone } from './until/time.ts'
 import { type Contents, payment, writePlain } from './until/rows.fixture.ts'
 
-const confirm = vi.fn<typeof questions.confirm>()
+const confirm = vi.fn<() => Promise<boolean>>()
 const said: string[] = []
 const folder = folderForEach()
 const store = openFolderStore(folder)
@@ -31,8 +30,7 @@ const directory = new ClusterDirectory(join(folder, 'data'))
 const [first, restored] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb']
 const beganAtMs = Date.now() - 10 * HOUR_MS
 const hour = (count: number): number => beganAtMs + count * HOUR_MS
-const terminals = [process.stdin, process.stderr]
-const wereTerminals = terminals.map(({ isTTY }) => isTTY)
+const wasTerminal = process.stderr.isTTY
 let key: OperatorKey
 
 beforeAll(async () => {
@@ -42,14 +40,25 @@ beforeAll(async () => {
 beforeEach(() => {
   said.length = 0
   confirm.mockReset()
-  vi.spyOn(questions, 'confirm').mockImplementation(confirm)
-  vi.spyOn(output, 'say').mockImplementation((text) => void said.push(text))
-  for (const stream of terminals) stream.isTTY = true
+  const keyboard = Object.assign(new PassThrough(), { isTTY: true })
+  let isAsked = false
+  keyboard.on('pause', () => {
+    isAsked = false
+  })
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(keyboard as never)
+  vi.spyOn(process.stderr, 'write').mockImplementation((text) => {
+    said.push(String(text).trimEnd())
+    if (isAsked || !String(text).includes('(y/N)')) return true
+    isAsked = true
+    void confirm().then((isYes) => keyboard.write(isYes ? 'y\r' : 'n\r'))
+    return true
+  })
+  process.stderr.isTTY = true
 })
 
 afterEach(() => {
   vi.restoreAllMocks()
-  for (const [place, stream] of terminals.entries()) stream.isTTY = wereTerminals[place] ?? false
+  process.stderr.isTTY = wasTerminal
 })
 
 /** Stores a backup of this hour, which is also its serial. Resolves with its name. */
