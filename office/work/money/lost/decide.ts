@@ -14,9 +14,9 @@ import { withNote } from '../../../api/requests.ts'
 import { finishing, withAuditLog } from '../../audit-log.ts'
 import { checked, type OfficeCall } from '../../office.ts'
 import { moneyAt } from '../sums.ts'
-import { canBePaid, planFor } from './list.ts'
+import { canBePaid, findLost, planFor } from './list.ts'
 import { follow, type Followed, modeOf } from './provider.ts'
-import { advanceLost, findLost, lastRefundId, type LostPayment } from './records.ts'
+import { advanceLost, lastRefundId, type LostPayment } from './records.ts'
 import { areCreditsOf, creditsOf, type Share, sellerIdIn, sumOfShares } from './shares.ts'
 
 type Outcome = api.LostDecisionBody['outcome']

@@ -6,14 +6,14 @@ import { sumOfPostage } from '../../../../common/orders/shipping.ts'
 import { hasLiveKey } from '../../../../integrations/stripe/config.ts'
 import type { PageBody } from '../../../../roles/api/bodies.ts'
 import { timeOf } from '../../../../roles/server/wire.ts'
-import type { LostPaymentBody } from '../../../api/money/lost-payments.ts'
+import { type LostPaymentBody, lostKey } from '../../../api/money/lost-payments.ts'
 import { type AccountKey, type CursorQuery, page } from '../../../api/requests.ts'
 import { buyerOf, lookUpNames, sellerOf } from '../../names.ts'
 import { checked, type OfficeCall, pageOf, unlessNotFound } from '../../office.ts'
 import { dashboardUrl } from '../problems.ts'
 import { moneyAt, readSums } from '../sums.ts'
 import { follow, type Followed, modeOf, recordedDetails } from './provider.ts'
-import { findLost, type LostPayment, readLostPage } from './records.ts'
+import { type LostPayment, readLost, readLostPage } from './records.ts'
 import { nothingToCredit, type Plan, planOf, sellerIdIn } from './shares.ts'
 
 /** Stripe allows 25 requests a second. */
@@ -76,6 +76,14 @@ export async function planFor(call: OfficeCall, { lost, details }: Followed): Pr
   const plan = planOf({ ...details, goods, booked: lost.booked })
   const known = await Promise.all((plan.shares ?? []).map((one) => canBePaid(call, one.sellerId)))
   return known.every(Boolean) ? plan : { ...plan, shares: undefined }
+}
+
+/** In any state. PURCHASE_NOT_FOUND. */
+export async function findLost(call: OfficeCall, given: string): Promise<LostPayment> {
+  const { id } = checked(lostKey, { id: given })
+  const [lost] = await readLost(call, { id })
+  if (lost !== undefined) return lost
+  throw new AppError('PURCHASE_NOT_FOUND', { message: `There is no lost payment ${id}.` })
 }
 
 /** What the shares of this payment must add up to. PURCHASE_NOT_FOUND, PAYMENT_UNAVAILABLE. */

@@ -7,8 +7,6 @@ import { pagesOf } from '../../../../common/pages.ts'
 import type { LostPayment__Output } from '../../../../db-customers/api.ts'
 import { PAGE_LIMIT_MAX } from '../../../../roles/api/fields.ts'
 import { type Customers, unkeyedContext } from '../../../../roles/server/groups.ts'
-import { lostKey } from '../../../api/money/lost-payments.ts'
-import { checked } from '../../office.ts'
 
 /** db-customers/lost-payments/tables.ts explains the fields. */
 export type LostPayment = Omit<LostPayment__Output, 'kind' | 'state' | 'booked'> & {
@@ -59,14 +57,6 @@ export async function readLost(call: RecordsCall, wanted: Wanted = {}): Promise<
   const pages = pagesOf((cursor) => readLostPage(call, { ...wanted, cursor }))
   for await (const { payments } of pages) all.push(...payments)
   return all
-}
-
-/** In any state. PURCHASE_NOT_FOUND. */
-export async function findLost(call: RecordsCall, given: string): Promise<LostPayment> {
-  const { id } = checked(lostKey, { id: given })
-  const [lost] = await readLost(call, { id })
-  if (lost !== undefined) return lost
-  throw new AppError('PURCHASE_NOT_FOUND', { message: `There is no lost payment ${id}.` })
 }
 
 /** Of those that wait. */
