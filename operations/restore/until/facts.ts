@@ -68,9 +68,9 @@ const nothing = () => ({
   addresses: new Map<string, Address>(),
   /** The ids that purchases name, and those of partners' addresses that were erased. */
   usedAddresses: new Set<string>(),
-  /** Those of an end are not kept. */
+  /** Filled only for the moment to which the restore goes back. */
   purchaseIds: new Set<string>(),
-  /** Of an end: those that the moment lacks. */
+  /** Filled only for a later state: the purchases that the moment lacks. */
   laterPurchases: new Map<string, UndonePurchase>(),
   orders: new Map<number, Order>(),
   payouts: new Map<string, Payout>(),
