@@ -68,13 +68,7 @@ const project = (name: string, minutes: number, own: Project['test']): Project =
     isolate: false,
     server: { deps: { external: [/\/dist\/.*\.js$/] } },
     // Garbage is collected less often, and without threads that would wait for a core.
-    execArgv: [
-      '--min-semi-space-size=32',
-      '--max-semi-space-size=32',
-      '--single-threaded-gc',
-      // See operations/cluster/processes/runtime.ts.
-      ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
-    ],
+    execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=32', '--single-threaded-gc'],
     ...own,
   },
 })

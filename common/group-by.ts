@@ -1,4 +1,4 @@
-/** `Map.groupBy`, which Node 20 lacks. Entries without a key are left out. */
+/** Like `Map.groupBy`, which older browsers lack. Entries without a key are left out. */
 export function groupBy<Entry, Key>(
   entries: Iterable<Entry>,
   keyOf: (entry: Entry) => Key | undefined,

@@ -1,7 +1,7 @@
 /**
  * Runs a program that scripts/bundle.mjs has built. If NODE_COMPILE_CACHE names a folder, its
- * compiled code is kept there. Node's own cache needs Node 22, and has only the top level of each
- * file. This one has every function that a process has run.
+ * compiled code is kept there. Node's own cache has only the top level of each file. This one has
+ * every function that a process has run.
  */
 import type { Script } from 'node:vm'
 
@@ -17,6 +17,9 @@ const { crc32 } = process.getBuiltinModule('zlib')
 const warmAfterMs = 15_000 + 30_000 * Math.random()
 const checksumBytes = 4
 
+/** As `engines` in package.json. */
+export const nodeMin = 26
+
 type Cache = { readonly path: string; readonly sourceChecksum: number }
 
 /** Its imports are relative to this file. */
@@ -24,6 +27,11 @@ type Program = (meta: ImportMeta, importModule: (name: string) => unknown) => Pr
 
 /** `meta` is that of the file NAME.js. The code is in NAME.bundle.cjs. */
 export async function runBundle(meta: ImportMeta): Promise<void> {
+  // A supervisor that has outlasted an upgrade starts this with the Node.js that it has.
+  if (Number.parseInt(process.versions.node, 10) < nodeMin) {
+    fs.writeSync(2, `Agora needs Node ${nodeMin} or newer. This is ${process.versions.node}.\n`)
+    process.exit(1)
+  }
   const filename = meta.filename.replace(/js$/, 'bundle.cjs')
   const source = fs.readFileSync(filename)
   const sourceChecksum = crc32(source)

@@ -5,10 +5,9 @@ import { existsSync } from 'node:fs'
 import process from 'node:process'
 
 const main = new URL('../dist/launcher/main.js', import.meta.url)
-const [major, minor] = process.versions.node.split('.').map(Number)
 
-if (major < 20 || (major === 20 && minor < 19)) {
-  console.error(`Agora needs Node 20.19 or newer. This is ${process.versions.node}.`)
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  console.error(`Agora needs Node 26 or newer. This is ${process.versions.node}.`)
   process.exitCode = 1
 } else if (!existsSync(main)) {
   console.error(

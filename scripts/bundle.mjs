@@ -96,10 +96,8 @@ const loadLater = {
   },
 }
 
-/** Node 20 has no `navigator`. Without one, pg loads all of `fetch` to find out where it runs. */
 const head = `(async function (importMeta, importModule) {
 'use strict';
-const navigator = globalThis.navigator ?? { userAgent: 'Node.js' };
 const require = process.getBuiltinModule('module').createRequire(importMeta.url);
 const inNodeModules = (folder) => {
   const places = require.resolve.paths(folder).map((modules) => modules + '/' + folder);
@@ -128,7 +126,7 @@ const programs = build({
   bundle: true,
   platform: 'node',
   format: 'esm',
-  target: 'node20',
+  target: 'node26',
   external,
   // soap requires this file, so `import` would bring a second copy.
   alias: { axios: createRequire(import.meta.url).resolve('axios') },
@@ -149,7 +147,7 @@ const programs = build({
 async function buildPages() {
   const path = join(root, 'web/vite.config.ts')
   const purpose = { command: 'build', mode: 'production' }
-  const { config } = await loadConfigFromFile(purpose, path, root, 'warn', undefined, 'runner')
+  const { config } = await loadConfigFromFile(purpose, path, root, 'warn', undefined, 'native')
   const files = []
   for (const input of config.build.rolldownOptions.input) {
     const build = { ...config.build, emptyOutDir: files.length === 0, rolldownOptions: { input } }

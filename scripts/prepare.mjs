@@ -21,9 +21,8 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-const [major, minor] = process.versions.node.split('.').map(Number)
-if (major < 20 || (major === 20 && minor < 19)) {
-  console.error(`Agora needs Node 20.19 or newer. This is ${process.versions.node}.`)
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  console.error(`Agora needs Node 26 or newer. This is ${process.versions.node}.`)
   process.exit(1)
 }
 // With the umask 000 of some services, everybody could change the programs.
@@ -71,7 +70,7 @@ function refuseToWrite({ code }) {
 
 /** Waits for its turn. Resolves with the step at which an earlier process was killed, if one was. */
 async function takeLock() {
-  for (let isTold = false; ; ) {
+  for (let isTold = false; ;) {
     try {
       writeLock('Starting', [process.pid], { flag: 'wx' })
       return undefined

@@ -13,7 +13,7 @@ it.each(Object.entries(plantedBugs))('each edit of %s has its one place', (_, { 
 })
 
 it('copies the hidden files that a run reads, but nothing of yours', () => {
-  const needed = ['.env.example', '.nvmrc', 'agora', 'replication/storage/journal.ts']
+  const needed = ['.env.example', 'agora', 'replication/storage/journal.ts']
   const yours = ['.env', '.agora', '.git', 'node_modules', 'dist', 'torture-7']
   expect([...needed, ...yours].filter(isCopied)).toEqual(needed)
 })

@@ -17,7 +17,7 @@ import { checkClocks, checkPorts, checkProcesses } from './cluster.ts'
 import { describePaths, type Path } from './connections.ts'
 import { checkDataDirectory, checkSecrets, checkSpace, checkSync } from './data-directory.ts'
 import { doctorExitCode, error, formatFindings, ok, warning } from '../cluster/preflight/finding.ts'
-import { checkMemory, checkNode, checkOpenFiles, checkReceiveBuffers } from './machine.ts'
+import { checkMemory, checkOpenFiles, checkReceiveBuffers } from './machine.ts'
 import { needs, program } from '../../platform/testing/needs.ts'
 
 const mebibyte = 2 ** 20
@@ -25,23 +25,6 @@ const folder = folderForAll()
 afterAll(() => chmodSync(folder, 0o700))
 
 describe('the machine', () => {
-  it.each([
-    ['26.0.0', 'ok'],
-    ['22.1.0', 'ok'],
-    ['20.19.0', 'warning'],
-    ['20.18.9', 'error'],
-    ['18.20.0', 'error'],
-  ])('Node.js %s: %s', (version, level) => {
-    expect(checkNode(version)).toMatchObject({ level })
-  })
-
-  it('requires the Node.js of package.json, and recommends that of .nvmrc', () => {
-    const { engines } = JSON.parse(readFileSync('package.json', 'utf8'))
-    expect(engines).toEqual({ node: '>=20.19' })
-    const recommended = readFileSync('.nvmrc', 'utf8').trim()
-    expect(checkNode('20.19.0').advice).toContain(`install Node.js ${recommended}`)
-  })
-
   it('needs enough memory for what starts here', () => {
     const load = { processes: 2, databases: 1 }
     expect(checkMemory(1_000 * mebibyte, load).level).toBe('ok')

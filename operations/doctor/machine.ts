@@ -24,26 +24,13 @@ export type Load = { readonly processes: number; readonly databases: number }
 
 export async function checkMachine(load: Load): Promise<Finding[]> {
   return [
-    checkNode(process.versions.node),
+    ok('Node.js', `${process.versions.node}, ${availableParallelism()} processors`),
     checkMemory(await availableBytes(), load),
     ...checkOpenFiles(await openFilesLimit()),
     ...(load.databases === 0 ? [] : [await checkPostgres()]),
     ...checkReceiveBuffers(await readNumber('/proc/sys/net/core/rmem_max')),
     await checkTmux(),
   ]
-}
-
-/** The same minimum as `engines` in package.json, and the same recommendation as .nvmrc. */
-export function checkNode(version: string): Finding {
-  const [major = 0, minor = 0] = version.split('.').map(Number)
-  const found = `${version}, ${availableParallelism()} processors`
-  if (major < 20 || (major === 20 && minor < 19)) {
-    return error('Node.js', version, 'install Node.js 26; Agora needs at least 20.19')
-  }
-  // https://github.com/nodejs/release#release-schedule
-  return major > 21
-    ? ok('Node.js', found)
-    : warning('Node.js', found, 'it gets no security updates any more: install Node.js 26')
 }
 
 export function checkMemory(freeBytes: number, { processes, databases }: Load): Finding {

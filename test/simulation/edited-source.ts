@@ -43,7 +43,7 @@ async function bundle(entry: string, edited: ReadonlyMap<string, string>): Promi
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'silent',
     write: false,
     plugins: [

@@ -2,6 +2,7 @@
  * Agora's search index, and what it could have been built on. Each finds the best 20 items that have
  * any of the words. The others are used in the plain way that their manuals show.
  */
+import { DatabaseSync } from 'node:sqlite'
 import type { Client } from 'pg'
 import { SearchIndex } from '../../../db-products/search/index/search-index.ts'
 import type { Filters, IndexedItem } from '../../../db-products/search/index/segment.ts'
@@ -10,20 +11,11 @@ import type { Filters, IndexedItem } from '../../../db-products/search/index/seg
 export type Find = (words: readonly string[], filters: Filters) => Promise<number>
 type Build = (items: readonly IndexedItem[], postgres: Client) => Promise<Find>
 
-type Statement = { run(...values: unknown[]): void; all(...values: unknown[]): unknown[] }
-type Database = { exec(sql: string): void; prepare(sql: string): Statement }
-/** Node 22 and later have it. */
-const sqlite = process.getBuiltinModule('node:sqlite') as
-  | { DatabaseSync: new (path: string) => Database }
-  | undefined
-
 export const engines: Readonly<Record<string, Build>> = {
   Agora: ownIndex,
   "PostgreSQL's text search": textSearch,
   'the same, with trigrams on the vocabulary': textSearchWithVocabulary,
-  ...(sqlite && {
-    'SQLite FTS5, in memory': (items) => embedded(items, new sqlite.DatabaseSync(':memory:')),
-  }),
+  'SQLite FTS5, in memory': embedded,
 }
 
 const pageSize = 20
@@ -93,7 +85,8 @@ async function textSearchWithVocabulary(_items: unknown, postgres: Client): Prom
   }
 }
 
-async function embedded(items: readonly IndexedItem[], database: Database): Promise<Find> {
+async function embedded(items: readonly IndexedItem[]): Promise<Find> {
+  const database = new DatabaseSync(':memory:')
   database.exec(`BEGIN; CREATE VIRTUAL TABLE items USING fts5
     (text, category UNINDEXED, condition UNINDEXED, price UNINDEXED, quantity UNINDEXED)`)
   const insert = database.prepare('INSERT INTO items VALUES (?, ?, ?, ?, ?)')

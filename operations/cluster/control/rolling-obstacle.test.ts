@@ -1,12 +1,16 @@
 /** test/system/upgrade asks replicas that really run the releases. */
+import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
+import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { loadConfig } from '../../../platform/config.ts'
+import { linux, needs, program } from '../../../platform/testing/needs.ts'
 import { freePort } from '../../../platform/testing/ports.ts'
+import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { oldestRolling, stateVersion } from '../../../replication/state-machine/versions.ts'
 import { clusterConfig } from '../config.ts'
-import { obstacleOf, rollingObstacle } from './rolling-obstacle.ts'
+import { nodeObstacle, obstacleOf, rollingObstacle } from './rolling-obstacle.ts'
 
 const about = (version: number | undefined, isShared = false) =>
   obstacleOf({ name: 'products-1', version, isShared }, 'stop, start')
@@ -25,6 +29,18 @@ it('older ones must stop first, and so must any older one on a shared PostgreSQL
 
 it('a newer one is not replaced by this version', () => {
   expect(about(stateVersion + 1)).toMatch(/^products-1 runs a newer .* Nothing was restarted\.$/)
+})
+
+it('a supervisor on an older Node.js must stop first', needs(linux, program('gcc')), async () => {
+  const oldNode = join(temporaryFolder(), 'node')
+  const input = `#include <stdio.h>
+    int main(int count, char **words) { return count > 1 ? puts("v24.1.0") : getchar(); }`
+  execFileSync('gcc', ['-x', 'c', '-o', oldNode, '-'], { input })
+  const supervisor = spawn(oldNode)
+  onTestFinished(() => void supervisor.kill())
+  await once(supervisor, 'spawn')
+  expect(nodeObstacle(supervisor.pid ?? 0, 'stop, start')).toMatch(/Node 24.*\n.*: stop, start\.$/)
+  expect(nodeObstacle(process.pid, 'stop, start')).toBeUndefined()
 })
 
 it('a replica of 0.1.0 that misses the first look is still in the way', async () => {

@@ -1,7 +1,10 @@
 /** Finds out whether the replicas that run can work together with this version, one by one. */
+import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
+import { statSync } from 'node:fs'
 import { connect } from 'node:http2'
 import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
+import { nodeMin } from '../../../platform/bundle.ts'
 import { oldestRolling, stateVersion } from '../../../replication/state-machine/versions.ts'
 import type { ClusterConfig } from '../config.ts'
 import { withPresentMembers } from '../groups/present.ts'
@@ -33,6 +36,18 @@ export async function rollingObstacle(
     }),
   )
   return obstacles.find((obstacle) => obstacle !== undefined)
+}
+
+/** A supervisor starts each process with its own Node.js. It finds no obstacle except on Linux. */
+export function nodeObstacle(supervisor: number, stopAndStart: string): string | undefined {
+  // Root must not run a program that another user has chosen.
+  const { uid } = statSync(`/proc/${supervisor}`, { throwIfNoEntry: false }) ?? {}
+  if (uid === undefined || uid !== process.getuid?.()) return undefined
+  const { stdout } = spawnSync(`/proc/${supervisor}/exe`, ['--version'], { encoding: 'utf8' })
+  const major = Number(/^v(\d+)/.exec(stdout ?? '')?.[1])
+  if (!(major < nodeMin)) return undefined
+  return `The marketplace runs on Node ${major}, and this Agora needs ${nodeMin}. Nothing was restarted.
+Stop and start the marketplace instead; all data is kept: ${stopAndStart}.`
 }
 
 type Replica = {

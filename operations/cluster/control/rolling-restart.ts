@@ -16,8 +16,13 @@ import { supervisedProcesses } from './control.ts'
 import { hasHalted, problemsAround } from './halted-others.ts'
 import { NextRun, restartTimeoutMs } from './next-run.ts'
 import { refusedSettings } from './refused-settings.ts'
-import { rollingObstacle } from './rolling-obstacle.ts'
-import { isRunning, type RecordedProcess } from '../processes/running.ts'
+import { nodeObstacle, rollingObstacle } from './rolling-obstacle.ts'
+import {
+  isRunning,
+  type RecordedProcess,
+  runningParts,
+  runningSupervisor,
+} from '../processes/running.ts'
 
 export type RollingOptions = {
   /** Only this group (`buyer` or `buyers`), or only this process. */
@@ -44,7 +49,12 @@ export async function restartRolling(
     say(`${ofSettings}\nNothing was restarted.`)
     return exitCodes.error
   }
-  const obstacle = await rollingObstacle(cluster.config, stopAndStart(cluster))
+  const supervisors = runningParts(cluster.directory).flatMap(
+    (part) => runningSupervisor(part) ?? [],
+  )
+  const obstacle =
+    supervisors.map((pid) => nodeObstacle(pid, stopAndStart(cluster))).find(Boolean) ??
+    (await rollingObstacle(cluster.config, stopAndStart(cluster)))
   if (obstacle !== undefined) {
     say(obstacle)
     return exitCodes.error

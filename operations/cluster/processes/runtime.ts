@@ -1,7 +1,5 @@
 /** How Node.js runs the processes of a cluster. */
-import { assetPath } from '../../../platform/assets.ts'
 import { heapFloorMiB } from '../../../platform/idle-garbage.ts'
-import { readText } from '../../../platform/text-file.ts'
 
 /**
  * By major version, because Node.js does not start with a flag that its V8 no longer knows. With
@@ -9,12 +7,6 @@ import { readText } from '../../../platform/text-file.ts'
  * 20 ms to the start of a process.
  */
 const flagsOfVersion: Readonly<Record<number, readonly string[]>> = {
-  20: [
-    // Its only optimizing compiler is expensive, so code must be hotter to be worth it.
-    '--interrupt-budget=500000',
-    // In MiB. A start fills most of this, and would be interrupted to look for garbage.
-    '--initial-old-space-size=48',
-  ],
   26: [
     // Otherwise a busy replica marks its whole heap every two seconds, to free 8 MiB.
     `--initial-old-space-size=${heapFloorMiB}`,
@@ -35,10 +27,3 @@ export const nodeFlags: readonly string[] = [
   '--no-concurrent-sparkplug',
   ...(flagsOfVersion[Number.parseInt(process.versions.node, 10)] ?? []),
 ]
-
-/** For the user. Undefined if this version of Node.js is the recommended one, or newer. */
-export function nodeAdvice(version: string): string | undefined {
-  const recommended = Number.parseInt(readText(assetPath('.nvmrc')), 10)
-  if (Number.parseInt(version, 10) >= recommended) return undefined
-  return `This is Node.js ${version}. Agora works with it, but is fastest and best tested with Node.js ${recommended}.`
-}

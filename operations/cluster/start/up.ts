@@ -33,7 +33,6 @@ import { keptBy, runUntilStopped } from './run.ts'
 import { SettingsKeeper } from './settings-keeper.ts'
 import { runningParts, runningSupervisor } from '../processes/running.ts'
 import { ledgerNote } from '../status/misfits.ts'
-import { nodeAdvice } from '../processes/runtime.ts'
 
 /** What `--json` and `--ready-file` print. */
 export type ReadyReport = {
@@ -79,8 +78,6 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
     return exitCodes.error
   }
   rememberCurrency(directory.path, cluster.config)
-  const advice = nodeAdvice(process.versions.node)
-  if (advice !== undefined) say(advice)
   const startedAtUnixMs = Date.now()
   let sites: Sites | undefined
   const keeper = new SettingsKeeper(directory, cluster, () => sites?.reopenOffice(keeper.cluster))

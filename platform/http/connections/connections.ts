@@ -25,10 +25,7 @@ export type ConnectionLimits = {
  * send none.
  */
 const PIPELINED_MAX = 10
-/**
- * How many headers a request may have. Node 20 shows only the first 1,000, and still obeys a
- * Transfer-Encoding that comes later. Such a body would escape the limit on chunks.
- */
+/** How many headers a request may have. */
 const HEADERS_MAX = 500
 /** How long an address gets no new connections after a flood. */
 const REFUSE_MS = 5_000

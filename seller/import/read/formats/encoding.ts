@@ -41,8 +41,7 @@ async function* decodeBytes(pieces: AsyncIterable<Uint8Array>, report: Report) {
     }
     let text: string
     try {
-      // Without `stream`, Node 20.19 takes Windows-1252 for Latin-1, and loses the €.
-      text = decoder.decode(piece, { stream: decoder.encoding === 'windows-1252' })
+      text = decoder.decode(piece)
     } catch {
       throw mixedEncodings(piece)
     }
