@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ByteReader, ByteWriter, CodecError, Slab } from './bytes.ts'
 
@@ -50,8 +50,8 @@ function written(pieces: readonly Piece[], writer = new ByteWriter()): Uint8Arra
 }
 
 describe('a writer', () => {
-  it('writes what a reader reads, whatever initial size it has', () => {
-    fc.assert(
+  it('writes what a reader reads, whatever initial size it has', async () => {
+    await fc.assert(
       fc.property(fc.array(piece), fc.nat(400), (pieces, initialBytes) => {
         const bytes = written(pieces)
         expect(written(pieces, new ByteWriter(initialBytes))).toEqual(bytes)
@@ -92,8 +92,8 @@ describe('a writer', () => {
 })
 
 describe('a reader', () => {
-  it('never reads past the end', () => {
-    fc.assert(
+  it('never reads past the end', async () => {
+    await fc.assert(
       fc.property(fc.array(piece, { minLength: 1 }), fc.nat(), (pieces, cut) => {
         const bytes = written(pieces)
         fc.pre(bytes.length > 0)
@@ -144,9 +144,9 @@ describe('a reader', () => {
 })
 
 describe('a slab', () => {
-  it('keeps every copy, whatever happens to the source or is copied later', () => {
+  it('keeps every copy, whatever happens to the source or is copied later', async () => {
     const sizes = fc.oneof(fc.nat(300), fc.nat(9_000))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(sizes, { maxLength: 60 }), (lengths) => {
         const slab = new Slab()
         const copies = lengths.map((length, place) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import {
   emptyQueue,
@@ -37,8 +37,8 @@ const histories = fc
     }, emptyQueue),
   )
 
-it('serves 16 premium buyers for 2 standard ones and a guest, whatever was before [W2]', () => {
-  fc.assert(
+it('serves 16 premium buyers for 2 standard ones and a guest, whatever was before [W2]', async () => {
+  await fc.assert(
     fc.property(histories, (before) => {
       const full = tiers.reduce((queue, tier) => withMore(queue, tier, 200), before)
       const order = served(full, 10 * 19).map(({ tier }) => tier)
@@ -58,8 +58,8 @@ it('does not let a lane save up turns while it is empty', () => {
   expect(next.filter(({ tier }) => tier === 'guest')).toHaveLength(1)
 })
 
-it('tells each buyer the place at which it is served if nobody else joins [W3]', () => {
-  fc.assert(
+it('tells each buyer the place at which it is served if nobody else joins [W3]', async () => {
+  await fc.assert(
     fc.property(histories, (queue) => {
       const order = served(queue)
       expect(order.map((ticket) => placeOf(queue, ticket))).toEqual(order.map((_, n) => n + 1))

@@ -9,7 +9,7 @@ export async function* pagesFrom<Cursor, Page>(
   read: (cursor: Cursor) => Promise<Page>,
   cursorAfter: (page: Page) => Cursor | null | undefined,
 ): AsyncGenerator<Page> {
-  for (let cursor = first; ; ) {
+  for (let cursor = first; ;) {
     const page = await read(cursor)
     yield page
     const next = cursorAfter(page)

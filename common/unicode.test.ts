@@ -1,5 +1,5 @@
 /** Which characters people may use in names, and how the others are shown. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   escapeHidden,
@@ -113,8 +113,8 @@ describe('characters that nobody sees, or that turn text round', () => {
     expect(escapeHidden(text)).toContain('\\u03')
   })
 
-  it('are escaped so that JSON stays the same JSON', () => {
-    fc.assert(
+  it('are escaped so that JSON stays the same JSON', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         const json = escapeHidden(JSON.stringify({ text }))
         expect(JSON.parse(json)).toEqual({ text })

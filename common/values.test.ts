@@ -1,5 +1,5 @@
 /** Ids, money, text and addresses. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatHostPort, type HostPort, isLoopback, parseHostPort } from './host-port.ts'
 import { isRequestId, itemId, parseItemId, parsePurchaseId } from './ids.ts'
@@ -61,12 +61,12 @@ describe('money', () => {
     expect([isAmount(1.5), isAmount(Number.NaN)]).toEqual([false, false])
   })
 
-  it('adds up exactly, or not at all', () => {
+  it('adds up exactly, or not at all', async () => {
     const line = fc.record({
       price: fc.integer({ min: 1, max: AMOUNT_MAX }).map(usd),
       quantity: fc.integer({ min: 1, max: 1_000_000 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line, { maxLength: 5 }), (lines) => {
         let exact = 0n
         for (const { price, quantity } of lines) exact += BigInt(price.amount) * BigInt(quantity)
@@ -103,7 +103,7 @@ describe('money', () => {
     ])
   })
 
-  it('is written and read as people do', () => {
+  it('is written and read as people do', async () => {
     expect([1999, 5, 100, 0].map((amount) => formatMoney(usd(amount), 2))).toEqual([
       '19.99 USD',
       '0.05 USD',
@@ -119,7 +119,7 @@ describe('money', () => {
     for (const bad of ['', '.5', '1.999', '-1', '1,5', '1e3']) {
       expect(parseAmount(bad, 2)).toBeUndefined()
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: AMOUNT_MAX }), (amount) => {
         const [text = ''] = formatMoney(usd(amount), 2).split(' ')
         expect(parseAmount(text, 2)).toBe(amount)
@@ -164,8 +164,8 @@ describe('text', () => {
     expect(usernameKey('e')).not.toBe(usernameKey('é'))
   })
 
-  it('has keys that are their own key', () => {
-    fc.assert(
+  it('has keys that are their own key', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (name) => {
         expect(usernameKey(usernameKey(name))).toBe(usernameKey(name))
       }),

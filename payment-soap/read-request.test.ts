@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createClientAsync } from 'soap'
 import { describe, expect, it } from 'vitest'
 import { AppError } from '../common/errors.ts'
@@ -175,7 +175,7 @@ describe('an envelope', () => {
     })
   })
 
-  it('with any content is either read or refused', () => {
+  it('with any content is either read or refused', async () => {
     const sound = `<?xml version="1.0"?>${get(reference)}`
     const pieces = fc.oneof(
       fc.constantFrom(
@@ -196,7 +196,7 @@ describe('an envelope', () => {
     const spoiled = fc
       .tuple(fc.nat(sound.length), fc.nat(sound.length), fc.array(pieces, { maxLength: 4 }))
       .map(([from, to, put]) => sound.slice(0, from) + put.join('') + sound.slice(to))
-    fc.assert(
+    await fc.assert(
       fc.property(spoiled, (xml) => {
         try {
           expect(readRequest(xml, undefined)).toMatchObject({ operation: expect.any(String) })
@@ -236,16 +236,16 @@ describe('any text that XML can carry', () => {
       { numRuns: 1_000 },
     )
 
-  it('arrives unchanged in a request', () => {
+  it('arrives unchanged in a request', async () => {
     const fields = { number: 1, expiration: 2, securityCode: 3, amount: 4, currency: 5 }
-    check((name) => {
+    await check((name) => {
       const xml = requestXml('ProcessPayment', { reference: 'r', name, ...fields })
       const message = readRequest(envelope(xml), undefined)
       return message.operation === 'ProcessPayment' && message.fields.name
     })
   })
 
-  it('arrives unchanged in an answer, a fault and an attribute', () => {
+  it('arrives unchanged in an answer, a fault and an attribute', async () => {
     const textAt = (xml: string, ...path: string[]): string | undefined => {
       let found: XmlElement | undefined = parseXml(xml)
       for (const name of ['Body', ...path]) {
@@ -253,12 +253,12 @@ describe('any text that XML can carry', () => {
       }
       return found?.text
     }
-    check((reference) => {
+    await check((reference) => {
       const xml = answerXml('GetPayment', { reference })
       return textAt(xml, 'GetPaymentResponse', 'payment', 'reference')
     })
-    check((text) => textAt(faultXml({ code: 'Client', text }), 'Fault', 'faultstring'))
-    check((sent) => parseXml(`<a b="${escapeXml(sent)}"/>`).attributes[0]?.value)
+    await check((text) => textAt(faultXml({ code: 'Client', text }), 'Fault', 'faultstring'))
+    await check((sent) => parseXml(`<a b="${escapeXml(sent)}"/>`).attributes[0]?.value)
   })
 
   it('is replaced where XML cannot carry it', () => {

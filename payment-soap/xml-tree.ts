@@ -32,6 +32,12 @@ const DEPTH_MAX = 16
 const ELEMENTS_MAX = 256
 const NAMESPACE_DECLARATIONS = 'http://www.w3.org/2000/xmlns/'
 
+/** For these errors of the parser. Its other ones may quote the document. */
+const plainer: Readonly<Record<string, string>> = {
+  'Empty document': 'The body is empty',
+  'More than one root tag': 'There is more than one root element',
+}
+
 /** Returns the root element. Throws INVALID_ARGUMENT. */
 export function parseXml(xml: string): XmlElement {
   const parser = sax.parser(true, { xmlns: true, position: true })
@@ -49,7 +55,8 @@ export function parseXml(xml: string): XmlElement {
     // The parser refuses text outside the root element by itself, but not CDATA.
     else if (text.trim() !== '') refuse('There is text outside the root element')
   }
-  parser.onerror = () => refuse('The body is not well-formed XML')
+  parser.onerror = ({ message }) =>
+    refuse(plainer[message.split('\n')[0] ?? ''] ?? 'The body is not well-formed XML')
   parser.ondoctype = () => refuse('A document type (DOCTYPE) is not allowed')
   parser.onprocessinginstruction = ({ name }) => {
     if (name !== 'xml') refuse('Processing instructions are not allowed')
@@ -65,8 +72,7 @@ export function parseXml(xml: string): XmlElement {
     if (closed === undefined) return
     const parent = open.at(-1)
     if (parent !== undefined) parent.children.push(closed)
-    else if (root === undefined) root = closed
-    else refuse('There is more than one root element')
+    else root = closed
   }
   parser.ontext = addText
   parser.oncdata = addText

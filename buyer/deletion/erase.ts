@@ -125,7 +125,7 @@ export class Eraser {
 
   async #toTheEnd(take: (step: Step) => Promise<{ readonly nextCursor: string }>): Promise<void> {
     const { clock, signal } = this.#options
-    for (let cursor = ''; ; ) {
+    for (let cursor = ''; ;) {
       signal.throwIfAborted()
       const startedAtMs = clock.nowMs()
       cursor = (await take({ context: unkeyedContext(), cursor })).nextCursor

@@ -52,7 +52,7 @@ export async function drive(purchase: Purchase, options: DriveOptions): Promise<
   const retry: Context['retry'] = (call) => withRetry(call, ports, deadline, options.onOutage)
   // So that they are known by the end.
   ports.boughtTogether(purchase)
-  for (let current = purchase; isOpen(current.state); ) {
+  for (let current = purchase; isOpen(current.state);) {
     assert(current.state !== 'queued', 'nobody has the claim on a queued purchase')
     const context = { ...options, retry, isFirstStep: current === purchase }
     const step = await actions[current.state](current, context)

@@ -84,7 +84,7 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
       }
     }
   const refundOrders: Lane = async () => {
-    for (let done = PURCHASES_MAX; done >= PURCHASES_MAX && !signal.aborted; ) {
+    for (let done = PURCHASES_MAX; done >= PURCHASES_MAX && !signal.aborted;) {
       const orders = await reservations.listDueRefunds(PURCHASES_MAX, newDeadline())
       done = await workOff(orders.map(ofOrder), options)
     }

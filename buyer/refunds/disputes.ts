@@ -125,7 +125,7 @@ export async function watchDisputes({
   const inTime = (): Deadline => ({ atUnixMs: Date.now() + STEP_WITHIN_MS })
   const report = (error: unknown): void => void (signal.aborted || onError(error))
   const noted = new Set<string>()
-  for (let sinceMs = Date.now(); !signal.aborted; ) {
+  for (let sinceMs = Date.now(); !signal.aborted;) {
     // A timer can fire a moment before the whole minute.
     const pauseMs = Math.ceil((Date.now() + 1_000) / MINUTE_MS) * MINUTE_MS - Date.now()
     const disputes = await sleep(pauseMs, undefined, { signal })

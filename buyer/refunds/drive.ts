@@ -22,7 +22,7 @@ import { withRetry } from '../purchase/retry.ts'
 
 /** When the deadline passes, it throws the last AppError. The refund then stays open. */
 export async function driveRefund(refund: Refund, ports: Ports, deadline: Deadline): Promise<void> {
-  for (let current = refund; isRefundOpen(current.state); ) {
+  for (let current = refund; isRefundOpen(current.state);) {
     const act = current.state === 'pending' ? repay : count
     const step = await withRetry((attempt) => act(refund, ports, attempt), ports, deadline)
     const record = (attempt: Deadline) => ports.records.advanceRefund(refund, step, attempt)

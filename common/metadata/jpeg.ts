@@ -18,7 +18,7 @@ const FIELDS_BYTES = 12
 export function stripJpeg(file: Uint8Array): Uint8Array {
   const clean = new ByteWriter(file.length).u8(0xff).u8(SOI)
   let hasExif = false
-  for (let at = nextMarker(file, 2); at < file.length; ) {
+  for (let at = nextMarker(file, 2); at < file.length;) {
     const marker = file[at + 1] ?? EOI
     if (marker === EOI) clean.u8(0xff).u8(EOI)
     // Phones append further pictures, each with its own metadata, and videos.

@@ -18,7 +18,7 @@ const keptTypes: ReadonlySet<string> = new Set([
 export function stripPng(file: Uint8Array): Uint8Array {
   const clean = new ByteWriter(file.length).raw(file.subarray(0, SIGNATURE_BYTES))
   let hasPixels = false
-  for (let at = SIGNATURE_BYTES, type = ''; at < file.length && type !== 'IEND'; ) {
+  for (let at = SIGNATURE_BYTES, type = ''; at < file.length && type !== 'IEND';) {
     const end = at + 12 + bigEndianAt(file, at, 4)
     type = textAt(file, at + 4, 4)
     hasPixels ||= type === 'IDAT'

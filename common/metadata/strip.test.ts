@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import sharp from 'sharp'
 import { describe, expect, it } from 'vitest'
 import { photo, secret } from './photo.fixture.ts'
@@ -42,7 +42,7 @@ describe.each(['jpeg', 'png', 'webp'] as const)('%s', (format) => {
     const file = await photo({ format })
     const place = fc.nat(file.length - 1)
     const damage = fc.array(fc.tuple(place, fc.constantFrom(0, 1, 0xd9, 0xe1, 0xff)))
-    fc.assert(
+    await fc.assert(
       fc.property(damage, fc.option(place), (changes, length) => {
         const damaged = Buffer.from(file)
         for (const [at, byte] of changes) damaged[at] = byte

@@ -42,7 +42,7 @@ function cleaned({ type, data }: Chunk): Chunk[] {
 /** The last one may be cut off. */
 function chunksIn(bytes: Uint8Array): Chunk[] {
   const chunks: Chunk[] = []
-  for (let at = 0; at + 8 <= bytes.length; ) {
+  for (let at = 0; at + 8 <= bytes.length;) {
     const length = littleEndianAt(bytes, at + 4, 4)
     chunks.push({ type: textAt(bytes, at, 4), data: bytes.subarray(at + 8, at + 8 + length) })
     at += 8 + length + (length % 2)

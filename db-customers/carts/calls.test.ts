@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import { cartVersion } from './version.ts'
@@ -175,8 +175,8 @@ describe('cart lines, in any sequence of changes', () => {
     price: fc.integer({ min: 1, max: 1000 }).map(usd),
   })
 
-  test('have the units that were added minus those removed, in one line per item', () => {
-    fc.assert(
+  test('have the units that were added minus those removed, in one line per item', async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 40 }), (changes) => {
         let lines: readonly CartLine[] = []
         const model = new Map<string, number>()
@@ -198,14 +198,14 @@ describe('cart lines, in any sequence of changes', () => {
     )
   })
 
-  test('are gone when all units are taken, and unchanged when other items are taken', () => {
+  test('are gone when all units are taken, and unchanged when other items are taken', async () => {
     const line = fc.record({
       itemId: fc.integer({ min: 1, max: 99 }).map((serial) => `1-${serial}`),
       quantity: fc.integer({ min: 1, max: 20 }),
       price: fc.constant(usd(3)),
     })
     const someLines = fc.uniqueArray(line, { selector: ({ itemId }) => itemId, minLength: 1 })
-    fc.assert(
+    await fc.assert(
       fc.property(someLines, (lines) => {
         expect(withoutUnits(lines, lines)).toEqual([])
         const elsewhere = lines.map((one) => ({ ...one, itemId: `2${one.itemId}` }))

@@ -67,11 +67,7 @@ export type Limit = {
  * apart too: `setEmail` refuses at its limit, which would tell who has just signed up.
  */
 type Counted =
-  | LinkKind
-  | 'sign_up'
-  | 'reset_unconfirmed'
-  | 'reset_unconfirmed_bought'
-  | 'order_unconfirmed'
+  LinkKind | 'sign_up' | 'reset_unconfirmed' | 'reset_unconfirmed_bought' | 'order_unconfirmed'
 
 /** However many accounts name a mailbox. The kinds count apart, so none can block another. */
 export function limitsOfMailbox(kind: Counted, address: string): Limit[] {

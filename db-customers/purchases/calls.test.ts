@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   isLegalTransition,
@@ -274,7 +274,7 @@ describe('in any sequence of commands', () => {
   test('the counts match the completed purchases, locks match open ones, and ends are final', async () => {
     const endsSeen = { completed: 0, failed: 0 }
     await fc.assert(
-      fc.asyncProperty(fc.array(action, { minLength: 20, maxLength: 60 }), async (actions) => {
+      fc.property(fc.array(action, { minLength: 20, maxLength: 60 }), async (actions) => {
         const shop = new RandomShop()
         await shop.start()
         for (const taken of actions) {

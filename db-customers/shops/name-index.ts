@@ -156,7 +156,7 @@ async function readNames(
   { after, upTo }: { readonly after: number; readonly upTo: number },
   entries: Map<number, Entry>,
 ): Promise<void> {
-  for (let done = after; done < upTo; ) {
+  for (let done = after; done < upTo;) {
     const rows = await selectRows<Found>(pool, `shops: by ${column}`, namesSql[column], [done])
     for (const row of rows) {
       const { id, name, has_page: hasPage, named_at_ms: namedAtMs, name_number: nameNumber } = row

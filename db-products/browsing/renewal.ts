@@ -71,7 +71,7 @@ async function changedSubjects(
   const subjects: string[] = []
   const selection = { kinds: ['item'], owner: undefined }
   try {
-    for (let after = from; after.number < upTo; ) {
+    for (let after = from; after.number < upTo;) {
       const range = { after, upTo, limit: CHANGES_MAX }
       const { found, reached } = await readChanges(source, selection, range)
       subjects.push(...found.flatMap(subjectsOf))

@@ -1,5 +1,5 @@
 /** Listings and edits: what the rows must have in common after any series of commands. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { itemId } from '../../common/ids.ts'
 import { optionsText, variantName } from '../../common/listings.ts'
@@ -233,7 +233,7 @@ function expectConsistent(tables: MemoryTables): void {
 
 it('listings, SKUs and pictures stay consistent, and a refused entry changes nothing', async () => {
   const series = fc.array(anyCommand, { minLength: 20, maxLength: 40 })
-  const check = fc.asyncProperty(series, async (commands) => {
+  const check = fc.property(series, async (commands) => {
     const { tables, run } = shop()
     for (const command of commands) {
       const before = tables.contents()

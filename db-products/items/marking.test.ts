@@ -1,5 +1,5 @@
 /** Sellers with more items than one command marks. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../calls.fixture.ts'
@@ -77,7 +77,7 @@ const action = fc.oneof(
 )
 
 it('whatever happens between the steps, exactly the right items are hidden, and then marked', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(action, { minLength: 12, maxLength: 16 }),
     async (actions) => {
       const tables = market()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { sumOf } from '../../common/ledger/shares.ts'
 import { creditTaxesOf040 } from './older-taxes.ts'
@@ -54,7 +54,7 @@ it('after a note of 0.4.0, no rate gives back more than it had [M17]', () => {
   ])
 })
 
-it('any refunds are divided without a rest, and add up to the receipt for each rate [M17]', () => {
+it('any refunds are divided without a rest, and add up to the receipt for each rate [M17]', async () => {
   const line = fc.record({
     price: fc.oneof(fc.integer({ min: 1, max: 2_000 }), fc.constant(1e12)),
     quantity: fc.integer({ min: 1, max: 3 }),
@@ -62,7 +62,7 @@ it('any refunds are divided without a rest, and add up to the receipt for each r
   })
   const orders = fc.array(line, { minLength: 1, maxLength: 5 })
   const steps = fc.array(fc.record({ line: fc.nat(), postage: fc.nat(300), amount: fc.nat(900) }))
-  fc.assert(
+  await fc.assert(
     fc.property(orders, fc.nat(999), steps, (sold, charged, refunds) => {
       const { receipt, refund } = orderOf(sold, charged)
       const left = sold.map(({ price, quantity }) => price * quantity)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { allOf, isBalanced } from '../../common/ledger/entries.ts'
 import { shareOf, WHOLE_PPM } from '../../common/ledger/rates.ts'
@@ -38,7 +38,7 @@ it('three units at 3.33 with 10 % leave 8.99, and each refund takes its share', 
   ])
 })
 
-it('no refund gives the seller or the marketplace money, and the last leaves nothing', () => {
+it('no refund gives the seller or the marketplace money, and the last leaves nothing', async () => {
   const lines = fc.record({
     quantity: fc.integer({ min: 1, max: 12 }),
     price: fc.oneof(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: 80_000_000_000 })),
@@ -56,5 +56,5 @@ it('no refund gives the seller or the marketplace money, and the last leaves not
     }
     expect(before).toEqual(allOf({}))
   })
-  fc.assert(holds, { seed: 47, numRuns: 200 })
+  await fc.assert(holds, { seed: 47, numRuns: 200 })
 })

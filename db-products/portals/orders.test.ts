@@ -1,7 +1,7 @@
 /**
  * Orders and purchases share one stock: in any sequence of commands, no unit is lost or created.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../calls.fixture.ts'
@@ -53,7 +53,7 @@ async function market(): Promise<MemoryTables> {
 }
 
 test('put up = for sale + held + sold, and each order has exactly the lines of its reservation', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(command, { minLength: 20, maxLength: 50 }),
     async (commands) => {
       const tables = await market()

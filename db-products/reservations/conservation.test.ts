@@ -1,5 +1,5 @@
 /** In any sequence of commands, units are neither lost nor created, and the counts agree. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { test } from 'vitest'
 import { assert } from '../../common/assert.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
@@ -112,7 +112,7 @@ function checkCounts(tables: MemoryTables): void {
 
 test('units are neither lost nor created, and all counts match the records', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(command, { maxLength: 40 }), async (commands) => {
+    fc.property(fc.array(command, { maxLength: 40 }), async (commands) => {
       const tables = new MemoryTables()
       await putUpItems(tables)
       const putUp = new Map(tables.all(items).map((row) => [row.serial, row.quantity]))

@@ -133,7 +133,7 @@ export class IndexFollower {
     keys: readonly { readonly serial: number }[],
     take: (item: ItemRow) => void,
   ): Promise<void> {
-    for (let from = 0; from < keys.length; ) {
+    for (let from = 0; from < keys.length;) {
       const part = await findRows(source, items, keys.slice(from, from + this.#partRows))
       from += part.length
       // Descriptions are most of a large row, and take up to three bytes for each unit.

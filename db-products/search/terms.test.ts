@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
 import { termsAskedFor, termsOfItem } from './terms.ts'
 
@@ -78,9 +78,9 @@ it('what many names have in common is not looked for', () => {
   expect(termsAskedFor(['The The'])).toEqual(['the'])
 })
 
-it('any text can be typed, and a text finds itself', () => {
+it('any text can be typed, and a text finds itself', async () => {
   const text = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: 'grapheme' }))
-  fc.assert(
+  await fc.assert(
     fc.property(text, (name) => {
       const terms = termsOfItem(name, [])
       expect(termsAskedFor([name]).every((term) => terms.includes(term))).toBe(true)

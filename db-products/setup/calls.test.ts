@@ -1,5 +1,5 @@
 /** The operator's rule that sellers need shipping terms and legal details. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, expect, it } from 'vitest'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { anywhereForFree } from '../../common/orders/shipping.ts'
@@ -108,7 +108,7 @@ const action = fc.oneof(
 )
 
 it('whatever happens between the steps, no wrong item is for sale, and the marks end right', async () => {
-  const property = fc.asyncProperty(fc.array(action, { minLength: 10 }), async (actions) => {
+  const property = fc.property(fc.array(action, { minLength: 10 }), async (actions) => {
     await openMarket()
     // More than one command marks.
     for (let n = 0; n < MARKED_AT_ONCE; n += 1) await putUp(1)

@@ -93,14 +93,7 @@ export type StoreOrderLine = ItemLine & { readonly sale: number }
  * `restored`: it is from a backup (fulfilment/restored.ts). It stays when the order leaves a store.
  */
 export type Setback =
-  | 'refused'
-  | 'unanswered'
-  | 'gone'
-  | 'scattered'
-  | 'seller'
-  | 'buyer'
-  | 'refunded'
-  | 'restored'
+  'refused' | 'unanswered' | 'gone' | 'scattered' | 'seller' | 'buyer' | 'refunded' | 'restored'
 
 export const isOpen = ({ state }: StoreOrderRow): boolean =>
   openOrderStates.some((open) => open === state)

@@ -85,7 +85,7 @@ export class Follower {
     }
     await takeStep({ changes: [] })
     this.isFollowing = true
-    for (let failures = 0, answeredAtMs = home.clock.steadyMs(); !signal.aborted; ) {
+    for (let failures = 0, answeredAtMs = home.clock.steadyMs(); !signal.aborted;) {
       const page = await this.#readPage(catalogue.details === 'due' ? '' : catalogue.cursor)
       if (signal.aborted) return
       const readAtMs = home.clock.steadyMs()

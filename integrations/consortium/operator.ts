@@ -104,7 +104,7 @@ export async function revoke(
   }
   const freed = { purchases: 0, units: 0, unconfirmed: [] as string[] }
   for (const books of home.books) {
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       const step = await books.write(
         'revoke',
         { partner, withdraws: !isListed || !isReachable },

@@ -166,7 +166,7 @@ describe('a failure', () => {
   it('by silence after the message says that the mail may have arrived', async () => {
     const { mailbox, send } = await connect({}, {}, 1_000)
     mailbox.answer = (step) => (step === 'message' ? never : undefined)
-    await expect.poll(send).toMatchObject({ kind: 'deferred', isUnanswered: true })
+    await expect.poll(() => send()).toMatchObject({ kind: 'deferred', isUnanswered: true })
   })
 
   it('is none if the sender cuts the connection', async () => {

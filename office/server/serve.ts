@@ -180,7 +180,7 @@ async function keepSyncing(
   office: Office,
   signal: AbortSignal,
 ): Promise<void> {
-  for (let pauseMs = SOON_MS; !signal.aborted; ) {
+  for (let pauseMs = SOON_MS; !signal.aborted;) {
     try {
       await sleep(pauseMs, undefined, { signal, ref: false })
       pauseMs = (await sync(commandLineCall(office))) > 0 ? SOON_MS : RARELY_MS

@@ -94,7 +94,7 @@ it('the list of actions pages past any number of automatic entries', async () =>
   }
   const call = commandLineCall({ customers, logger: silent } as unknown as Office)
   const pages: number[][] = []
-  for (let cursor: string | null | undefined; cursor !== null; ) {
+  for (let cursor: string | null | undefined; cursor !== null;) {
     const page = await listActions(call, { limit: 2, ...(cursor && { cursor }) })
     pages.push(page.items.map(({ serial }) => serial))
     cursor = page.next && new URL(page.next, 'http://office').searchParams.get('cursor')

@@ -159,7 +159,7 @@ async function pruneGroup(
     unusedSinceMs = Math.min(unusedSinceMs, found.unusedSinceMs)
     return found.nextCursor
   })
-  for (let isDone = isDryRun; !isDone; ) {
+  for (let isDone = isDryRun; !isDone;) {
     const request = { context: newWrite(), unusedSinceMs }
     isDone = (await group.forgetPictures(request, call.withDeadline())).isDone
   }

@@ -63,7 +63,7 @@ async function closeReports(
 ): Promise<number> {
   const { customers } = call.office
   async function closeAllOf(itemId: string): Promise<number> {
-    for (let sum = 0; ; ) {
+    for (let sum = 0; ;) {
       const step = context(sum === 0 ? `close ${itemId}` : `close ${itemId} after ${sum}`)
       const { closed } = await customers.closeItemReports(
         { context: step, itemId },

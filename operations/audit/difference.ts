@@ -48,12 +48,7 @@ type ItemKind = 'item-units' | 'item-held' | 'item-in-stores' | 'shelf-promised'
 
 /** Their subject is the id of a seller. */
 type LedgerKind =
-  | 'ledger-entry'
-  | 'balance'
-  | 'ledger-orders'
-  | 'ledger-payouts'
-  | 'payout'
-  | 'test-money-paid'
+  'ledger-entry' | 'balance' | 'ledger-orders' | 'ledger-payouts' | 'payout' | 'test-money-paid'
 
 type OtherKind = 'seller-count' | 'buyer-count' | 'replicas' | 'ledger-file' | 'malformed'
 

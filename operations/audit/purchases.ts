@@ -173,7 +173,7 @@ function isBlank(copies: Copies): boolean {
 /** Those that any replica lacks. It reads only whether they exist. */
 async function lostAmong(addressIds: readonly string[], customers: GroupViews): Promise<string[]> {
   const lost: string[] = []
-  for (const left = [...new Set(addressIds)]; left.length > 0; ) {
+  for (const left = [...new Set(addressIds)]; left.length > 0;) {
     const ids = left.splice(0, pageKeysMax)
     const records = await customers.read('addresses', ids)
     const versionsAt = (place: number) =>

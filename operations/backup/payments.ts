@@ -78,7 +78,7 @@ export class PaymentLedger {
       const file = await open(path, 'wx+', 0o600)
       this.#files.push(file)
       await rm(path)
-      for (const chunks = answer[Symbol.asyncIterator](); ; ) {
+      for (const chunks = answer[Symbol.asyncIterator](); ;) {
         const next = unlessAborted(chunks.next(), AbortSignal.timeout(silenceMaxMs))
         const { done, value } = await this.#asked(next)
         if (done) return file

@@ -63,8 +63,7 @@ function isUnconditional(rule: string): boolean {
 
 /** The lock that each new version gets. Keys with a special right can lift one of `governance`. */
 export type Lock =
-  | { readonly mode: 'none' }
-  | { readonly mode: 'compliance' | 'governance'; readonly days: number }
+  { readonly mode: 'none' } | { readonly mode: 'compliance' | 'governance'; readonly days: number }
 
 export async function askLock(s3: S3mini): Promise<Lock | undefined> {
   const xml = await askSetting(s3, 'object-lock')

@@ -13,11 +13,11 @@ import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-proto'
 import { detectResources, envDetector, resourceFromAttributes } from '@opentelemetry/resources'
 import {
   AlwaysOnSampler,
-  BasicTracerProvider,
   BatchSpanProcessor,
   ParentBasedSampler,
   TraceIdRatioBasedSampler,
-} from '@opentelemetry/sdk-trace-base'
+  TracerProvider,
+} from '@opentelemetry/sdk-trace'
 import { errorTable } from '../../common/errors.ts'
 import type { Logger } from './log.ts'
 import type { Tracing } from './spans.ts'
@@ -28,10 +28,10 @@ const kinds = { server: SpanKind.SERVER, client: SpanKind.CLIENT }
 
 type ExporterOptions = NonNullable<ConstructorParameters<typeof OTLPTraceExporter>[0]>
 
-/** The packages themselves read the variables for the resource, the certificates and limits. */
+/** The packages themselves read the variables for the resource and the certificates. */
 export function openTelemetry(
   process: string,
-  { exporter, batches, sampling, continuesProxies }: TraceSettings,
+  { exporter, batches, spanLimits, sampling, continuesProxies }: TraceSettings,
   logger: Pick<Logger, 'warn'>,
 ): Tracing {
   const resource = resourceFromAttributes({
@@ -42,11 +42,15 @@ export function openTelemetry(
   // It picks the same traces in every process, because it decides by their id.
   const root =
     sampling.ratio === 1 ? new AlwaysOnSampler() : new TraceIdRatioBasedSampler(sampling.ratio)
-  const provider = new BasicTracerProvider({
+  const provider = new TracerProvider({
     resource,
+    spanLimits,
     sampler: sampling.followsParent ? new ParentBasedSampler({ root }) : root,
     spanProcessors: [
-      new BatchSpanProcessor(new OTLPTraceExporter(exporter as ExporterOptions), { ...batches }),
+      new BatchSpanProcessor({
+        ...batches,
+        exporter: new OTLPTraceExporter(exporter as ExporterOptions),
+      }),
     ],
   })
   // Only now: the packages have read the variables, too, and would complain of values that are fine.

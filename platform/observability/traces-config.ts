@@ -67,6 +67,10 @@ function traceSettings(read: ConfigReader) {
       scheduledDelayMillis: read.integer('OTEL_BSP_SCHEDULE_DELAY', 5_000, [0, integerMax]),
       exportTimeoutMillis: timeoutMs(read, 'OTEL_BSP_EXPORT_TIMEOUT', 30_000),
     },
+    spanLimits: {
+      attributeCountLimit: spanLimit(read, 'ATTRIBUTE_COUNT_LIMIT', 128),
+      attributeValueLengthLimit: spanLimit(read, 'ATTRIBUTE_VALUE_LENGTH_LIMIT', integerMax),
+    },
     sampling: {
       /** Of the traces that begin here. */
       ratio: hasRatio ? ratio(read) : Number(sampler.endsWith('always_on')),
@@ -92,6 +96,12 @@ function endpoint(read: ConfigReader): string {
 /** 0 means no limit. */
 function timeoutMs(read: ConfigReader, variable: string, fallback: number): number {
   return read.integer(variable, fallback, [0, integerMax]) || integerMax
+}
+
+/** The variable for spans wins over the general one. */
+function spanLimit(read: ConfigReader, limit: string, fallback: number): number {
+  const general = read.integer(`OTEL_${limit}`, fallback, [0, integerMax])
+  return read.integer(`OTEL_SPAN_${limit}`, general, [0, integerMax])
 }
 
 function ratio(read: ConfigReader): number {
@@ -130,9 +140,6 @@ function checkOthers(read: ConfigReader): void {
   const attributes = pairs(read, 'OTEL_RESOURCE_ATTRIBUTES')
   if (attributes.flat().some(({ length }) => length > 255)) {
     read.refuse('OTEL_RESOURCE_ATTRIBUTES', 'names and values of at most 255 characters')
-  }
-  for (const limit of ['ATTRIBUTE_COUNT_LIMIT', 'ATTRIBUTE_VALUE_LENGTH_LIMIT']) {
-    for (const prefix of ['OTEL_', 'OTEL_SPAN_']) read.integer(prefix + limit, 0, [0, integerMax])
   }
   read.file(forTraces(read, 'CERTIFICATE'))
   const client = [forTraces(read, 'CLIENT_CERTIFICATE'), forTraces(read, 'CLIENT_KEY')]

@@ -12,13 +12,14 @@ afterEach(endTraces)
  * The metrics load OpenTelemetry's `api` in any case: it has only types and empty functions.
  */
 const program = `
-  import Module from 'node:module'
+  import { registerHooks } from 'node:module'
+  let loaded = ''
+  registerHooks({ load: (url, context, next) => ((loaded += url), next(url, context)) })
   for (const module of ['buyer/server/operations', 'replication/replica/run', 'payment-soap/client']) {
     await import('${assetPath('dist')}/' + module + '.js')
   }
   const { startTraces, endTraces } = await import('${assetPath('dist/platform/observability/traces.js')}')
   await startTraces({ name: 'buyer-0', logger: console })
-  const loaded = Object.keys(Module._cache).join()
   console.log(/grpc-js/.test(loaded), /opentelemetry.(?!api)/.test(loaded))
   await endTraces()`
 

@@ -130,8 +130,12 @@ async function wire(port: number): Promise<Wire> {
       () => void near.destroy(),
       () => void far.destroy(),
     )
-    near.on('error', () => {}).on('data', (bytes) => far.write(self.toReplica(bytes, connection)))
-    far.on('error', () => {}).on('data', (bytes) => near.write(self.toClient(bytes, connection)))
+    near
+      .on('error', () => {})
+      .on('data', (bytes: Buffer) => far.write(self.toReplica(bytes, connection)))
+    far
+      .on('error', () => {})
+      .on('data', (bytes: Buffer) => near.write(self.toClient(bytes, connection)))
     far.on('end', () => near.end())
   })
   const own = await listenLocally(server)

@@ -121,7 +121,7 @@ describe('a client', () => {
     const received: Buffer[] = []
     const thief = createServer((socket) => {
       socket.on('error', () => undefined)
-      socket.on('data', (bytes) => {
+      socket.on('data', (bytes: Buffer) => {
         received.push(bytes)
         // What an unencrypted gRPC server would say first.
         socket.write(Buffer.from('000000040000000000', 'hex'))

@@ -27,8 +27,7 @@ export type UnaryCall = {
 }
 
 export type Answered<Reply> =
-  | { readonly ok: true; readonly reply: Reply }
-  | { readonly ok: false; readonly error: AppError }
+  { readonly ok: true; readonly reply: Reply } | { readonly ok: false; readonly error: AppError }
 
 export type UnaryMethod<Request, Reply> = handleUnaryCall<Request, Reply> & {
   /** For calls that arrive over a shared stream. Never rejects. `path` is for the log. */

@@ -55,7 +55,7 @@ async function replica({
   }
   const read = async (after: number, upTo: number) => {
     const parts = []
-    for (let place = { after, skipBytes: 0 }; place.after < upTo; ) {
+    for (let place = { after, skipBytes: 0 }; place.after < upTo;) {
       const found = await tail.files.read(place, upTo)
       if (found === undefined) return undefined
       expect(found.lines.length).toBeLessThanOrEqual(2 ** 20)

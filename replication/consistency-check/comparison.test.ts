@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type MemberId, memberId, quorumOf } from '../../common/member.ts'
 import type { StateReport } from '../state-machine/state-hash.ts'
@@ -82,12 +82,12 @@ describe('reports of one position', () => {
     expect(compared).toMatchObject({ outcome: 'open', equal: [0], missing: [1, 2] })
   })
 
-  it('never have two majorities, whichever reports a replica gets', () => {
+  it('never have two majorities, whichever reports a replica gets', async () => {
     const told = fc.array(fc.option(fc.constantFrom('a', 'b', 'c'), { nil: undefined }), {
       minLength: 1,
       maxLength: 7,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(told, fc.array(fc.boolean(), { minLength: 7, maxLength: 7 }), (all, heard) => {
         const whole = Object.fromEntries(
           all.flatMap((items, id) => (items === undefined ? [] : [[id, report(items)]])),

@@ -277,7 +277,7 @@ export class ApplyQueue<C, R> {
     const { commands, limits, endsBatch, gate } = this.#options
     const { entries, ordered, proposals }: Batch<C> = { entries: [], ordered: [], proposals: [] }
     let sizeBytes = 0
-    for (let isEnded = false; !isEnded; ) {
+    for (let isEnded = false; !isEnded;) {
       const next = this.#backlog.at(entries.length)
       if (next === undefined) break
       const { index } = next

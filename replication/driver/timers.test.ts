@@ -1,17 +1,17 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from './manual-clock.fixture.ts'
 import { CoreTimer, TimingWheel } from './timers.ts'
 
 describe('TimingWheel', () => {
-  it('expires each item once, never early and at most one granularity late, unless it is removed', () => {
+  it('expires each item once, never early and at most one granularity late, unless it is removed', async () => {
     const granularityMs = 20
     const waits = fc.array(
       fc.record({ afterMs: fc.integer({ min: 1, max: 2_000 }), removed: fc.boolean() }),
     )
     const steps = fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 60 })
     const start = fc.integer({ min: 0, max: 1_000 })
-    fc.assert(
+    await fc.assert(
       fc.property(waits, steps, start, (drawn, stepsMs, startMs) => {
         // With few slots, items of several rounds share one.
         const wheel = new TimingWheel({ granularityMs, slots: 8, nowMs: startMs })

@@ -134,7 +134,7 @@ export class GroupAdmin {
     sortOut: (answers: MemberAnswer[]) => MemberAnswer[],
   ): Promise<MemberAnswer[]> {
     const asked = new Map<string, Promise<MemberAnswer>>()
-    for (let answers: MemberAnswer[] = []; ; ) {
+    for (let answers: MemberAnswer[] = []; ;) {
       const unasked = [...this.#clients].filter(([address]) => !asked.has(address))
       if (unasked.length === 0 || this.#closed) return answers
       for (const [address, { at, client }] of unasked) {

@@ -20,13 +20,7 @@ import {
  *   member    no member answers, or the group has no leader by design
  */
 export type MemberRole =
-  | 'leader'
-  | 'voter'
-  | 'joining'
-  | 'learner'
-  | 'outsider'
-  | 'removed'
-  | 'member'
+  'leader' | 'voter' | 'joining' | 'learner' | 'outsider' | 'removed' | 'member'
 
 export type ReplicationState =
   | 'replicate'

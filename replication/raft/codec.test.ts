@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { CodecError } from '../../common/bytes.ts'
 import { memberId } from '../../common/member.ts'
@@ -152,16 +152,16 @@ const anyMessage: fc.Arbitrary<RaftMessage> = fc
   .map(([body, disk]) => ({ ...body, disk }))
 
 describe('message codec', () => {
-  it('decodes what it has encoded', () => {
-    fc.assert(
+  it('decodes what it has encoded', async () => {
+    await fc.assert(
       fc.property(anyMessage, (message) => {
         expect(raftCodec.decode(raftCodec.encode(message))).toEqual(message)
       }),
     )
   })
 
-  it('rejects messages that are too short or too long', () => {
-    fc.assert(
+  it('rejects messages that are too short or too long', async () => {
+    await fc.assert(
       fc.property(anyMessage, fc.nat(), (message, cut) => {
         const bytes = raftCodec.encode(message)
         expect(() => raftCodec.decode(bytes.subarray(0, cut % bytes.length))).toThrow(CodecError)
@@ -170,8 +170,8 @@ describe('message codec', () => {
     )
   })
 
-  it('throws only CodecError, whatever the bytes', () => {
-    fc.assert(
+  it('throws only CodecError, whatever the bytes', async () => {
+    await fc.assert(
       fc.property(anyMessage, fc.array(fc.tuple(fc.nat(), fc.nat(255))), (message, changes) => {
         const bytes = raftCodec.encode(message)
         for (const [at, value] of changes) bytes[at % bytes.length] = value
@@ -224,8 +224,8 @@ describe('encodings on disk', () => {
     expect(() => decodeEntry(asIndex(1), Uint8Array.from([7]))).toThrow(CodecError)
   })
 
-  it('decode configuration entries, and reject impossible configurations', () => {
-    fc.assert(
+  it('decode configuration entries, and reject impossible configurations', async () => {
+    await fc.assert(
       fc.property(configuration, (given) => {
         const at = { index: asIndex(3), term: asTerm(2) }
         const entry = configurationEntry({ ...at, configuration: given })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { seededRandom } from '../../common/random.ts'
 import { viewId } from './view.fixture.ts'
@@ -29,8 +29,8 @@ describe('view ids', () => {
     .tuple(fc.nat(3), fc.nat(2), fc.nat(2))
     .map(([number, representative, incarnation]) => viewId(number, representative, incarnation))
 
-  it('are ordered by number, then representative, then incarnation', () => {
-    fc.assert(
+  it('are ordered by number, then representative, then incarnation', async () => {
+    await fc.assert(
       fc.property(id, id, id, (a, b, c) => {
         expect(compareViewIds(a, b) < 0).toBe(compareViewIds(b, a) > 0)
         expect(sameViewId(a, b)).toBe(JSON.stringify(a) === JSON.stringify(b))

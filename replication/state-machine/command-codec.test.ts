@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { CodecError } from '../../common/bytes.ts'
 import { jsonCommandCodec } from './command-codec.ts'
@@ -11,7 +11,7 @@ const note = (text: string) => ({
 })
 
 describe('command codec', () => {
-  it('decodes what it encoded, and refuses text that PostgreSQL cannot store', () => {
+  it('decodes what it encoded, and refuses text that PostgreSQL cannot store', async () => {
     const pieces = [
       '\\',
       'u',
@@ -27,7 +27,7 @@ describe('command codec', () => {
       '😀',
       '\ue000',
     ]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...pieces) }), (text) => {
         if (text.includes('\0')) expect(() => codec.encode(note(text))).toThrow('NUL')
         else expect(codec.decode(codec.encode(note(text)))).toEqual(note(text))

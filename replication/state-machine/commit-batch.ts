@@ -32,7 +32,7 @@ export async function commitBatch<Body extends { readonly type: string }>(
   begin: () => Promise<BegunBatch<Body>>,
   isOfCommand: (error: unknown) => boolean = isBug,
 ): Promise<Committed> {
-  for (let way: 'guessing' | 'asking' | 'singly' = 'guessing'; ; ) {
+  for (let way: 'guessing' | 'asking' | 'singly' = 'guessing'; ;) {
     const { session, applied, batch, upTo, positionAt } = await begin()
     const isSingly = way === 'singly'
     if (way === 'guessing') session.allowGuesses()

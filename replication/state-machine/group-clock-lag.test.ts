@@ -2,7 +2,7 @@
  * If some members are away and another one is behind, group time lags. It must not make up for that
  * at the cost of the sessions and claims that have begun meanwhile [S5].
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
 import type { ReplicatedLog } from '../replicated-log.ts'
@@ -216,7 +216,7 @@ describe('nothing ends early [S5]', () => {
       forMs: fc.constantFrom(500, 2_000, 6_000, 9_000, 20_000, 70_000),
     })
     await fc.assert(
-      fc.asyncProperty(fc.array(event, { maxLength: 10 }), async (events) => {
+      fc.property(fc.array(event, { maxLength: 10 }), async (events) => {
         const group = await Group.running()
         for (const { there, errorMs, forMs } of events) {
           for (const [n, member] of group.members.entries()) member.isThere = there[n] === true

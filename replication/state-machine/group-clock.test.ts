@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type MemberId, memberId } from '../../common/member.ts'
 import { ManualClock } from '../driver/manual-clock.fixture.ts'
@@ -211,7 +211,7 @@ describe('wrong clocks', () => {
       restarted: fc.option(fc.constantFrom(...members.slice(0, 2))),
     })
     await fc.assert(
-      fc.asyncProperty(fc.array(event, { maxLength: 25 }), async (events) => {
+      fc.property(fc.array(event, { maxLength: 25 }), async (events) => {
         const { clock, unixMs, feltMs, set, restart } = group()
         await clock.pass(10_000)
         const began = { ms: clock.ms, feltMs: feltMs() }

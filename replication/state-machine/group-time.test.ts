@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
 import type { MemberId } from '../../common/member.ts'
@@ -57,8 +57,8 @@ describe('group time', () => {
     expect(behind.unixMs).toBe(start + 10)
   })
 
-  it('never runs backwards', () => {
-    fc.assert(
+  it('never runs backwards', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 0, max: 4 }), fc.nat(10 * minute)), { maxLength: 60 }),
         (ordered) => {
@@ -132,7 +132,7 @@ describe('copies of requests', () => {
     expect(isTooOld(at(noGroupTime, start), 0)).toBe(false)
   })
 
-  it('are never applied again after their result was deleted', () => {
+  it('are never applied again after their result was deleted', async () => {
     // One copy is applied. Another was submitted at about the same time and arrives at any time.
     const steps = fc.array(fc.oneof(fc.constant(5_000), fc.nat(30 * minute)), { minLength: 3 })
     const history = fc.record({
@@ -141,7 +141,7 @@ describe('copies of requests', () => {
       submitted: fc.nat(1000),
       arrives: fc.nat(1000),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(history, ({ steps: lengths, first, submitted, arrives }) => {
         let time = at(noGroupTime, start)
         const times = [time]

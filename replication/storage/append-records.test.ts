@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { StoredEntry } from '../protocol.ts'
 import { Replay, RetainedRecords } from './append-records.ts'
@@ -38,8 +38,8 @@ class MemoryRows {
 }
 
 describe('append records', () => {
-  it('load as the log that was written, after any replacements, truncations and trims', () => {
-    fc.assert(
+  it('load as the log that was written, after any replacements, truncations and trims', async () => {
+    await fc.assert(
       fc.property(histories, (steps) => {
         const model = new LogModel()
         const storage = new MemoryRows()

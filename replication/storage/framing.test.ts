@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { NewerData } from '../../common/newer-data.ts'
 import type { StoredEntry } from '../protocol.ts'
@@ -12,8 +12,8 @@ function entriesFrom(first: number, bytes: readonly Uint8Array[]): StoredEntry[]
 }
 
 describe('framing', () => {
-  it('decodes what it encoded', () => {
-    fc.assert(
+  it('decodes what it encoded', async () => {
+    await fc.assert(
       fc.property(payloads, fc.nat(), (bytes, first) => {
         const entries = entriesFrom(first, bytes)
         const row = encodeEntries(entries)

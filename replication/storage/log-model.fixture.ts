@@ -1,5 +1,5 @@
 /** A log as a plain array, and random histories, to test the storage with. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { LogWrite, StoredEntry } from '../protocol.ts'
 import type { LogIndex } from '../replicated-log.ts'
 

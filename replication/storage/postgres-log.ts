@@ -110,7 +110,7 @@ export class PostgresLogStorage implements LogStorage {
   }
 
   async *#storedRecords(): AsyncGenerator<{ record: AppendRecord; row: Buffer }> {
-    for (let after = 0; ; ) {
+    for (let after = 0; ;) {
       const { rows } = await this.#client.query(
         `SELECT append_id, first_index, last_index, entries FROM replica.log
          WHERE append_id > $1 ORDER BY append_id LIMIT ${loadPageRows}`,

@@ -19,7 +19,7 @@ export async function wholeReceipt(
   read: (query: { readonly skipNotes?: number }) => Promise<OrderReceiptBody>,
 ): Promise<OrderReceiptBody> {
   const { hasMoreNotes, ...receipt } = await read({})
-  for (let hasMore = hasMoreNotes; hasMore; ) {
+  for (let hasMore = hasMoreNotes; hasMore;) {
     const next = await read({ skipNotes: receipt.creditNotes.length })
     // Otherwise this would never end, as behind a proxy that drops the query.
     if (next.creditNotes[0]?.number === receipt.creditNotes[0]?.number) {

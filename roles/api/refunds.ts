@@ -20,7 +20,7 @@ export async function followRefund(
   getRefund: (id: string) => Promise<RefundBody>,
 ): Promise<RefundBody> {
   let refund = opened
-  for (const untilMs = Date.now() + PATIENCE_MS; isRefundOpen(refund.state); ) {
+  for (const untilMs = Date.now() + PATIENCE_MS; isRefundOpen(refund.state);) {
     await sleep(POLL_MS)
     const now = Date.now() < untilMs && (await getRefund(refund.id).catch(() => undefined))
     if (!now) return refund
@@ -43,7 +43,7 @@ export async function followRefundsOf<Order extends Refunding>(
   getOrder: () => Promise<Order>,
 ): Promise<Order> {
   let order = decided
-  for (const untilMs = Date.now() + PATIENCE_MS; order.refunding; ) {
+  for (const untilMs = Date.now() + PATIENCE_MS; order.refunding;) {
     await sleep(POLL_MS)
     const now = Date.now() < untilMs && (await getOrder().catch(() => undefined))
     if (!now) return order

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readPicture } from './read.ts'
 
@@ -19,7 +19,7 @@ describe('an uploaded picture', () => {
     expect(readPicture(svg('<g fill="red"><circle cx="1" r="2"/></g>')).type).toBe('image/svg+xml')
   })
 
-  it('is read or refused, whatever follows the beginning of a known format', () => {
+  it('is read or refused, whatever follows the beginning of a known format', async () => {
     const beginnings = [
       'ffd8ff',
       '89504e470d0a1a0a',
@@ -28,7 +28,7 @@ describe('an uploaded picture', () => {
       '00000010667479706176696600000000',
     ]
     const few = fc.array(fc.constantFrom(0, 0, 0, 1, 8, 0x20, 0x58, 0xc0, 0xff), { maxLength: 60 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...beginnings), few, (beginning, rest) => {
         try {
           readPicture(Buffer.from([...Buffer.from(beginning, 'hex'), ...rest]).toString('base64'))

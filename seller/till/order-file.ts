@@ -23,8 +23,7 @@ export type TableRow = {
 }
 
 export type FileRow =
-  | TableRow
-  | { readonly line: number; readonly words: readonly string[]; readonly text: string }
+  TableRow | { readonly line: number; readonly words: readonly string[]; readonly text: string }
 
 /** A line, or rows that follow each other with the same order number. */
 export type FileOrder = { readonly line: number; readonly rows: readonly FileRow[] }

@@ -13,13 +13,7 @@ import { uniqueName } from './people.ts'
 
 /** As extend-limits.mjs names them. `recovery` and `handover` are read only at the start. */
 type Limit =
-  | 'paymentPage'
-  | 'screening'
-  | 'recovery'
-  | 'hold'
-  | 'partnerSilence'
-  | 'slowGroup'
-  | 'handover'
+  'paymentPage' | 'screening' | 'recovery' | 'hold' | 'partnerSilence' | 'slowGroup' | 'handover'
 
 const mark = join(tmpdir(), uniqueName('agora-usual-limits'))
 

@@ -24,7 +24,8 @@ const noReason = 'no reason is given (see platform/testing/needs.ts)'
 
 export class BudgetReporter implements Reporter {
   readonly #suites: readonly Suite[]
-  readonly #log = new CostLog()
+  /** Vitest makes a reporter for each project, and initialises only the one that it uses. */
+  #log!: CostLog
   #isFiltered = false
 
   constructor(suites: readonly Suite[]) {
@@ -32,6 +33,7 @@ export class BudgetReporter implements Reporter {
   }
 
   onInit({ config }: Vitest): void {
+    this.#log = new CostLog()
     this.#isFiltered = config.testNamePattern !== undefined
   }
 

@@ -40,7 +40,7 @@ export class EventQueue {
   }
 
   #rise(from: number): void {
-    for (let place = from; place > 0; ) {
+    for (let place = from; place > 0;) {
       const parent = (place - 1) >> 1
       if (!this.#before(place, parent)) return
       this.#swap(place, parent)
@@ -49,7 +49,7 @@ export class EventQueue {
   }
 
   #sink(from: number): void {
-    for (let place = from; ; ) {
+    for (let place = from; ;) {
       const left = 2 * place + 1
       const right = left + 1
       let first = place

@@ -108,7 +108,7 @@ export class Postings {
     const starts = new Uint32Array(hashes.length + 1)
     const places = new Uint16Array(this.size)
     let count = 0
-    for (let inOld = 0, inAdded = 0; inOld < old.hashes.length || inAdded < added.length; ) {
+    for (let inOld = 0, inAdded = 0; inOld < old.hashes.length || inAdded < added.length;) {
       const oldHash = inOld < old.hashes.length ? (old.hashes[inOld] as number) : Infinity
       const addedHash = inAdded < added.length ? (added[inAdded] as number) : Infinity
       const start = starts[count] as number
@@ -198,7 +198,7 @@ function indexOfHash({ directory, hashes }: Packed, hash: number): number {
 
 function firstNotBelow(ascending: Uint16Array, value: number): number {
   let low = 0
-  for (let high = ascending.length; low < high; ) {
+  for (let high = ascending.length; low < high;) {
     const middle = (low + high) >>> 1
     if ((ascending[middle] as number) < value) low = middle + 1
     else high = middle

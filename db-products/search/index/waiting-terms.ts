@@ -38,7 +38,7 @@ export class WaitingTerms {
   }
 
   has(hash: number): boolean {
-    for (let entry = this.#latest.get(hash); entry !== 0; ) {
+    for (let entry = this.#latest.get(hash); entry !== 0;) {
       if (entry >= (this.firstEntries[this.#entries[2 * entry] as number] as number)) return true
       entry = this.#entries[2 * entry + 1] as number
     }
@@ -48,7 +48,7 @@ export class WaitingTerms {
   /** In the order in which they were set. */
   placesOf(hash: number): number[] {
     const places: number[] = []
-    for (let entry = this.#latest.get(hash); entry !== 0; ) {
+    for (let entry = this.#latest.get(hash); entry !== 0;) {
       const place = this.#entries[2 * entry] as number
       if (entry >= (this.firstEntries[place] as number)) places.push(place)
       entry = this.#entries[2 * entry + 1] as number

@@ -39,7 +39,7 @@ export function memberSteps(
   isReached: (host: string | undefined) => boolean,
 ): MemberStep[] {
   const steps: MemberStep[] = []
-  for (let seats = present; ; ) {
+  for (let seats = present; ;) {
     const step = nextStep({ name: group, seats }, wanted, isReached)
     if (step === undefined) return steps
     steps.push(step)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { histories, LogModel } from '../../../replication/storage/log-model.fixture.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
@@ -6,7 +6,7 @@ import { MemoryLog } from './memory-log.ts'
 
 it('equals a plain array after any history of writes, truncations and trims', async () => {
   await fc.assert(
-    fc.asyncProperty(histories, async (history) => {
+    fc.property(histories, async (history) => {
       const model = new LogModel()
       const log = new MemoryLog()
       for (const step of history) {

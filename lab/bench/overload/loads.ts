@@ -54,7 +54,7 @@ export class Load {
   async openLoop(perSecond: number, durationMs: number): Promise<Outcome[]> {
     const outcomes: Outcome[] = []
     const fromMs = performance.now()
-    for (let dueMs = 0; dueMs < durationMs; ) {
+    for (let dueMs = 0; dueMs < durationMs;) {
       await sleep(sendEveryMs)
       this.#signal.throwIfAborted()
       const untilMs = Math.min(performance.now() - fromMs, durationMs)

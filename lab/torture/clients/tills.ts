@@ -85,7 +85,7 @@ async function handOut({ id }: TorturedStore, offer: Offer, { random, history }:
 /** All tills go online, and deliver what they are offered. Resolves when no order is open. */
 export async function closeTheDay({ street, all }: Stores, withinMs: number): Promise<void> {
   for (const { till } of all) till.switchNetwork({ isOn: true })
-  for (const untilMs = performance.now() + withinMs; performance.now() < untilMs; ) {
+  for (const untilMs = performance.now() + withinMs; performance.now() < untilMs;) {
     for (const store of all) {
       const accepted = [...store.till.books.floor.orders.values()].filter(
         ({ state }) => state === 'accepted',

@@ -73,7 +73,7 @@ export class Regulars {
   }
 
   async #readFeed(history: History): Promise<void> {
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const from = this.#cursor === undefined ? {} : { cursor: this.#cursor }
       const page = await history.require('read the feed', () => this.#seller.listChanges(from))
       for (const { kind, data } of page.items) if (kind === 'sale') this.#shown.add(data.purchaseId)

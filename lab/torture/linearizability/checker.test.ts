@@ -1,5 +1,5 @@
 /** The checker on histories that are known to be good or bad, and against trying every order. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { check, type Operation } from './checker.ts'
 import { cartModel, type Item, type ItemInput, type ItemOutput } from './models.ts'
@@ -95,7 +95,7 @@ const anyHistory = fc.array(
   { maxLength: 7 },
 )
 
-it('agrees with trying every order, and shrinks only to what is still wrong', () => {
+it('agrees with trying every order, and shrinks only to what is still wrong', async () => {
   const counts = { linearizable: 0, 'not linearizable': 0, undecided: 0 }
   const property = fc.property(anyHistory, (history) => {
     const verdict = check(model, history)
@@ -106,7 +106,7 @@ it('agrees with trying every order, and shrinks only to what is still wrong', ()
     expect(small).not.toEqual([])
     expect(byEveryOrder(model.initial, small)).toBe(false)
   })
-  fc.assert(property, { numRuns: 20_000, seed: 1 })
+  await fc.assert(property, { numRuns: 20_000, seed: 1 })
   expect(Math.min(counts.linearizable, counts['not linearizable'])).toBeGreaterThan(4_000)
 })
 

@@ -61,7 +61,7 @@ export class Soak {
     const load = `${history.callsPerSecondMax} calls/s${full ? `, half of ${Math.round(full)}` : ''}`
     console.log(`The load is ${load}.`)
     const [sinceMs, callsBefore] = [performance.now(), history.calls.length]
-    for (const untilMs = endAtMs + (full ? fullLoadMs : 0); performance.now() < untilMs; ) {
+    for (const untilMs = endAtMs + (full ? fullLoadMs : 0); performance.now() < untilMs;) {
       await sleep(sampleEveryMs)
       const sample = await takeSample(this.#cluster)
       this.#samples.push(sample)

@@ -135,7 +135,7 @@ async function advance(call: OfficeCall, plan: Plan): Promise<void> {
   await keepTestMoneyOut(call)
   await finishing(`Run ${runId} was interrupted. If it is in the list, finish it.`, async () => {
     for (const group of call.office.productGroups.slice(0, groups)) {
-      for (let isComplete = false; !isComplete; ) {
+      for (let isComplete = false; !isComplete;) {
         const step = { context: unkeyedContext(), runId, minimum, groups }
         isComplete = (await group.advanceRun(step, call.withDeadline())).isComplete
       }

@@ -106,7 +106,7 @@ export class Parts {
       const { group: part } = calls
       const end = upTo[part] ?? 0
       yield `${JSON.stringify({ part })}\n`
-      for (let place = { after: from[part] ?? 0, skipBytes: 0 }; place.after < end; ) {
+      for (let place = { after: from[part] ?? 0, skipBytes: 0 }; place.after < end;) {
         const request = { ...place, upTo: end }
         const { lines, after, skipBytes } = await this.#fromAny(calls, (member) =>
           calls.ask(member, 'ReadTail', request, readTimeoutMs),
@@ -116,7 +116,7 @@ export class Parts {
       }
     }
     yield `${JSON.stringify({ part: 'ledger' })}\n`
-    for (let after = from.ledger ?? 0; after < (upTo.ledger ?? 0); ) {
+    for (let after = from.ledger ?? 0; after < (upTo.ledger ?? 0);) {
       const lines = await this.#askLedger<LedgerLine[]>('tail', { after, upTo: upTo.ledger })
       if (lines.length === 0) {
         throw new AppError('UNAVAILABLE', { message: 'The ledger has lost payments' })

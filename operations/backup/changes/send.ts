@@ -53,7 +53,7 @@ export async function sendChanges(sending: Sending): Promise<void> {
   const rounds = new Rounds(sending, ending.signal)
   const roundMs = Math.min(ROUND_MAX_MS, config.changesMs / 4)
   let workedAtMs = performance.now()
-  for (let isLast = false; !isLast && !ending.signal.aborted; ) {
+  for (let isLast = false; !isLast && !ending.signal.aborted;) {
     isLast = signal.aborted
     const startedAtMs = performance.now()
     try {

@@ -74,7 +74,7 @@ export async function takeSteps(step: Follower['step'], pacing: Pacing): Promise
   }
   let change: Promise<void> | undefined
   let hasChanged = false
-  for (let failures = 0; !signal.aborted; ) {
+  for (let failures = 0; !signal.aborted;) {
     const startedAtMs = performance.now()
     const about = { hasChanged }
     if (hasChanged) change = undefined

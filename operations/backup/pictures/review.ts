@@ -56,7 +56,7 @@ async function age(
   const { lastUpload, lowestStamp, hasUnstamped } = history
   const changesNeeds = lastUpload === 0 || (lowestStamp > 0 && lowestStamp < oldest)
   if (changesNeeds) needsComparison()
-  for (let isDone = !changesNeeds && !hasUnstamped; !isDone; ) {
+  for (let isDone = !changesNeeds && !hasUnstamped; !isDone;) {
     const request = { context: newWrite(), serial: latest(), oldestSerial: oldest }
     isDone = (await group.agePictureHistory(request, withDeadline())).isDone
   }

@@ -118,7 +118,7 @@ async function* inParts(chunks: Chunks, partBytes: number): AsyncGenerator<Part,
   const part = Buffer.allocUnsafe(partBytes)
   let filled = 0
   for await (const chunk of chunks) {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       if (filled === partBytes) {
         yield { bytes: part, isLast: false }
         filled = 0

@@ -52,7 +52,7 @@ async function abort(call: Call, { name, id }: Pick<Upload, 'name' | 'id'>): Pro
 }
 
 async function* listUploads(call: Call): AsyncGenerator<Upload> {
-  for (let start = {}; ; ) {
+  for (let start = {}; ;) {
     const page = await call('listUploads', async (s3) => {
       const xml = await s3.getObject('/', { uploads: '', ...start })
       if (xml === null) throw noSuchBucket()

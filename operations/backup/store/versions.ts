@@ -87,7 +87,7 @@ export function openOldestVersions(config: BucketConfig, options: Options): Back
 
 async function listOldest(call: Call, prefix: string, after: string): Promise<Version[]> {
   const oldest = new Map<string, Version>()
-  for (let start: object = after === '' ? {} : { 'key-marker': after }; ; ) {
+  for (let start: object = after === '' ? {} : { 'key-marker': after }; ;) {
     const page = await call('listVersions', (s3) => pageOfVersions(s3, { prefix, ...start }))
     for (const version of elementsOf('Version', page).map(versionIn)) {
       // S3 lists the newest first. That decides between versions of the same second.

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { loadConfig } from '../../../platform/config.ts'
 import { ConfigError } from '../../../platform/config-reader.ts'
@@ -41,7 +41,7 @@ it('no number of marketplaces and groups needs a port twice', () => {
   }
 })
 
-it('any other options give each port once, or are refused with the port that is needed twice', () => {
+it('any other options give each port once, or are refused with the port that is needed twice', async () => {
   const [size, servers] = [fc.constantFrom(1, 3, 5, 7), fc.integer({ min: 1, max: 40 })]
   const shapes = fc.record({
     customers: size,
@@ -52,15 +52,20 @@ it('any other options give each port once, or are refused with the port that is 
     productGroups: fc.integer({ min: 1, max: 8 }),
   })
   const basePorts = fc.integer({ min: 1_024, max: 30_000 })
-  const property = fc.property(fc.integer({ min: 1, max: 4 }), shapes, basePorts, (...options) => {
-    try {
-      expect(twiceIn(...options)).toEqual([])
-    } catch (error) {
-      if (!(error instanceof ConfigError)) throw error
-      expect(error.message).toMatch(/other ports \(\w+ uses 127\.0\.0\.1:\d+\)/)
-    }
-  })
-  fc.assert(property, { numRuns: 60 })
+  const property = fc.property(
+    fc.integer({ min: 1, max: 4 }),
+    shapes,
+    basePorts,
+    (count, shape, basePort) => {
+      try {
+        expect(twiceIn(count, shape, basePort)).toEqual([])
+      } catch (error) {
+        if (!(error instanceof ConfigError)) throw error
+        expect(error.message).toMatch(/other ports \(\w+ uses 127\.0\.0\.1:\d+\)/)
+      }
+    },
+  )
+  await fc.assert(property, { numRuns: 60 })
 })
 
 it('marketplaces with data keep their ports, and new ones make way for them', () => {

@@ -39,7 +39,7 @@ export function basePortsOf(requests: readonly PortRequest[], given: number | un
   return requests.map((request, place) => {
     let basePort = kept[place]
     if (basePort !== undefined) return basePort
-    for (basePort = usual(place); clashOf(request, basePort) !== undefined; ) basePort += portStep
+    for (basePort = usual(place); clashOf(request, basePort) !== undefined;) basePort += portStep
     return take(request, basePort)
   })
 }

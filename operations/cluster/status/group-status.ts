@@ -42,7 +42,7 @@ export async function readGroup<Status extends Replica>(
   const asked = new Map<string, Asked<Status>>()
   let seats: Seat[] | undefined
   let group: KnownGroup | undefined
-  for (let unasked = firstToAsk; unasked.length > 0; ) {
+  for (let unasked = firstToAsk; unasked.length > 0;) {
     await Promise.all(
       unasked.map(async (member) => {
         asked.set(formatMember(member), { member, status: await read(member) })

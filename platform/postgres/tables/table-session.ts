@@ -112,7 +112,7 @@ export class SqlTableSession implements TableSession {
     }
     const wanted = [...missing.values()]
     let count = loadedRows.first
-    for (let from = 0; from < wanted.length && this.#held.bytes <= 2 * heldBytesMax; ) {
+    for (let from = 0; from < wanted.length && this.#held.bytes <= 2 * heldBytesMax;) {
       const bytes = await this.#load(rows, wanted.slice(from, from + count))
       from += count
       count = Math.ceil(count * Math.min(loadedRows.growthMax, statementBytesMax / bytes))

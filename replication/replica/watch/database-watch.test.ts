@@ -30,7 +30,7 @@ function open() {
     },
     /** Polls every 250 ms, or once after a pause. */
     async pass(durationMs: number, everyMs = 250): Promise<void> {
-      for (const untilMs = nowMs + durationMs; nowMs < untilMs; ) {
+      for (const untilMs = nowMs + durationMs; nowMs < untilMs;) {
         nowMs += everyMs
         poll()
         await nextTurn()

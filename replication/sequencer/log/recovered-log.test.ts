@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type MemberId, memberId } from '../../../common/member.ts'
 import {
@@ -87,10 +87,10 @@ describe('the plan to adopt the recovered log', () => {
     expect(plan(extentOf([1, 1, 2]), 1, trimmed)).toEqual({ kind: 'snapshot', atLeast: 2 })
   })
 
-  it('finds the common part of any two logs', () => {
+  it('finds the common part of any two logs', async () => {
     const view = fc.integer({ min: 1, max: 5 })
     const log = fc.array(view, { maxLength: 12 }).map((views) => views.sort((a, b) => a - b))
-    fc.assert(
+    await fc.assert(
       fc.property(log, log, log, (shared, a, b) => {
         // Two logs with the same view at entry k are equal up to k. So the tails get different
         // views.

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type MemberId, memberId } from '../../../common/member.ts'
 import { type Candidate, chooseMembers, Damping } from './choose-members.ts'
@@ -49,8 +49,8 @@ describe('the members chosen for a view', () => {
     expect(chooseMembers(candidates(all(5), ifNeeded), 4)).toEqual([0, 1, 2, 3, 4])
   })
 
-  it('are the largest set that hear each other, with the lowest ids', () => {
-    fc.assert(
+  it('are the largest set that hear each other, with the lowest ids', async () => {
+    await fc.assert(
       fc.property(links, (heard) => {
         const chosen = chooseMembers(candidates(heard), 1) ?? []
         expect(mutual(heard, chosen)).toBe(true)
@@ -64,8 +64,8 @@ describe('the members chosen for a view', () => {
     )
   })
 
-  it('do not depend on the order in which members became known', () => {
-    fc.assert(
+  it('do not depend on the order in which members became known', async () => {
+    await fc.assert(
       fc.property(links, fc.integer(), (heard, seed) => {
         const known = candidates(heard)
         const turned = [...known.slice(seed % known.length), ...known.slice(0, seed % known.length)]

@@ -1,5 +1,5 @@
 /** Two or three members without sockets, and an attacker who records everything that they send. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { Encryption, tagBytes } from './encryption.ts'
 import { everybody } from './frame.ts'
@@ -177,13 +177,13 @@ describe('a recorded datagram', () => {
 })
 
 describe('a network that repeats, reorders and loses datagrams', () => {
-  it('delivers each message once if nothing is lost', () => {
+  it('delivers each message once if nothing is lost', async () => {
     const network = fc.record({
       sizes: fc.array(fc.integer({ min: 0, max: 6_000 }), { minLength: 1, maxLength: 12 }),
       copies: fc.integer({ min: 1, max: 3 }),
       seed: fc.integer(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(network, ({ sizes, copies, seed }) => {
         const [a, b] = pair()
         const messages = sizes.map((size, place) => String(place).padEnd(size, '.'))

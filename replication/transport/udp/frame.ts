@@ -199,7 +199,7 @@ function readFragment(body: Buffer): Body | undefined {
 
 function unpack(body: Buffer): Uint8Array[] | undefined {
   const messages: Uint8Array[] = []
-  for (let at = 0; at < body.length; ) {
+  for (let at = 0; at < body.length;) {
     if (body.length - at < lengthBytes) return undefined
     const length = body.readUInt16BE(at)
     at += lengthBytes

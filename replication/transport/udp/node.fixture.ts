@@ -79,7 +79,7 @@ export class UdpNode {
 
 /** Delivers hellos between nodes until there are none left, and records them. */
 export function exchange(nodes: readonly UdpNode[], record: SentDatagram[] = []): void {
-  for (let busy = true; busy; ) {
+  for (let busy = true; busy;) {
     busy = false
     for (const node of nodes) {
       for (const sent of node.outbox.splice(0)) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ReplayWindow, windowSize } from './replay-window.ts'
 
@@ -9,9 +9,9 @@ function taken(window: ReplayWindow, sequence: number): boolean {
 }
 
 describe('the replay window', () => {
-  it('takes each number of a window once, in any order', () => {
+  it('takes each number of a window once, in any order', async () => {
     const steps = fc.array(fc.integer({ min: -windowSize + 1, max: 40 }), { maxLength: 400 })
-    fc.assert(
+    await fc.assert(
       fc.property(steps, fc.constantFrom(1, 2 ** 31, 2 ** 47), (distances, start) => {
         const window = new ReplayWindow()
         const seen = new Set<number>()

@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { answerWith, stockedTill } from '../testing.ts'
 import { SOLD_ORDERS_MAX_BYTES } from './memory.ts'
@@ -37,7 +37,7 @@ describe('an order number is sold once [T18]', () => {
     expect(sell('a', rows)).toEqual([])
   })
 
-  it('in any series of downloads and crashes', () => {
+  it('in any series of downloads and crashes', async () => {
     const download = fc.record({
       name: fc.constantFrom('a', 'b'),
       numbers: fc.subarray([2, 3, 4, 5], { minLength: 1 }),
@@ -57,7 +57,7 @@ describe('an order number is sold once [T18]', () => {
       const receipts = sold.map((one) => one.split(' + ').sort().join(' + ')).sort()
       expect(receipts).toEqual([2, 3, 4, 5].map((units) => `1 Ink + ${units} Pen`))
     })
-    fc.assert(property, { seed: 18, numRuns: 40 })
+    await fc.assert(property, { seed: 18, numRuns: 40 })
   })
 
   it('although two processes have planned to sell it from two files', () => {

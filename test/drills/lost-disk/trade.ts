@@ -152,7 +152,7 @@ async function payOut(
       await group.unlockPayouts({ context: newWrite() }, withDeadline())
     }
     const run = { runId, groups: each.length, minimum: 1 }
-    for (let isComplete = false; !isComplete; ) {
+    for (let isComplete = false; !isComplete;) {
       ;({ isComplete } = await group.advanceRun({ context: newWrite(), ...run }, withDeadline()))
     }
   }

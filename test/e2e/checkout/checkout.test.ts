@@ -33,7 +33,9 @@ describe('the data of an account', () => dataRules(here))
 describe('the usual rules', needs(wholeLoopback), () => thiefRules(here))
 describe('POST /checkout', needs(wholeLoopback), () => bookstoreRules(here))
 // These mostly wait, so they run at the same time.
-describe.concurrent('POST /checkout', needs(wholeLoopback), () => pendingOrderRules(here))
+describe.concurrent('POST /checkout, with orders that wait', needs(wholeLoopback), () =>
+  pendingOrderRules(here),
+)
 describe.concurrent('bought together', () => togetherRules(here))
 describe('refunds', () => interruptedRefundRules(here))
 describe('screening', () => screeningRules(here))

@@ -36,12 +36,12 @@ const here = (): TestCluster => cluster
 
 // The tests of feeds mostly wait, so these three lines of tests run at the same time.
 describe.concurrent("the operator's receivers", () => outletRules(here))
-describe.concurrent('meanwhile', () => {
-  describe.sequential('the feed of a seller', () => sellerFeedRules(here))
+describe.concurrent('meanwhile, for sellers', () => {
+  describe('the feed of a seller', { concurrent: false }, () => sellerFeedRules(here))
 })
 describe.concurrent('meanwhile', () => {
-  describe.sequential('clients and products', () => portalRules(here))
-  describe.sequential('orders', () => orderRules(here))
+  describe('clients and products', { concurrent: false }, () => portalRules(here))
+  describe('orders', { concurrent: false }, () => orderRules(here))
 })
 describe('the command line', () => commandLineTests(here))
 describe('the feed of the operator', () => operatorFeedRules(here))

@@ -31,9 +31,9 @@ describe.concurrent('an order that no store answers', () => unansweredOrderTests
 describe.concurrent('meanwhile', () => {
   describe.concurrent('an online order', () => orderTests(() => town))
   describe.concurrent('an order at a till', () => deliveryTests(() => town))
-  describe.sequential('a till', () => tillTests(() => town))
-  describe.sequential('import and export', () => importTests(() => town.cluster))
-  describe.sequential('imported stock', () => importedStockTests(() => town.cluster))
+  describe('a till', { concurrent: false }, () => tillTests(() => town))
+  describe('import and export', { concurrent: false }, () => importTests(() => town.cluster))
+  describe('imported stock', { concurrent: false }, () => importedStockTests(() => town.cluster))
 })
 
 describe('in a browser', needs(browser), () => storePageTests(() => town))

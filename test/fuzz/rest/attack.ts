@@ -2,7 +2,7 @@
  * Sends random requests, generated from the OpenAPI documents, to a running marketplace. Every
  * response has to match its document. A 5xx status or a missing response is a failure.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { goodCard, lamp } from '../../../operations/demo/people.ts'
 import { type Caller, createCaller, newSession, password } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
@@ -90,14 +90,13 @@ export async function fuzzRest({ sellers, buyers, count, seed }: FuzzOptions): P
     buyer: sides.buyer.call.contract.operations,
   })
   const together = fc.array(requests, { minLength: AT_ONCE, maxLength: AT_ONCE })
-  const property = fc.asyncProperty(together, async (batch) => {
+  const property = fc.property(together, async (batch) => {
     await Promise.all(batch.map(attack))
   })
   await fc.assert(property, {
     numRuns: Math.ceil(count / AT_ONCE),
     seed,
-    interruptAfterTimeLimit: 3_600_000,
-    markInterruptAsFailure: true,
+    plugins: [fc.interruptAfterTimeLimit(3_600_000, { failOnInterrupt: true })],
   })
   return report
 }

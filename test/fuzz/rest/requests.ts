@@ -1,5 +1,5 @@
 /** Generates requests for the operations of an OpenAPI document. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Parameter, PlacedOperation } from '../../rest/document.ts'
 import { anything, fitting, nearly, placeholder } from './values.ts'
 

@@ -1,5 +1,5 @@
 /** Generates values for a JSON schema. Most are valid, some almost, and some not at all. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { JsonSchema } from '../../rest/document.ts'
 
 /** A placeholder for an id, which is replaced when the request is sent. */

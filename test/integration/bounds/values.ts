@@ -1,5 +1,5 @@
 /** The largest values of fields, drawn from the seed of all property tests (PROPERTY_SEED). */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { seededRandom, shuffled } from '../../../common/random.ts'
 
 const random = seededRandom(fc.readConfigureGlobal().seed ?? 1)

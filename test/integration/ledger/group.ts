@@ -81,7 +81,7 @@ export async function openGroup(
     Object.entries(productsCalls).map(([name, call]) => [name, calling(call as never)]),
   ) as Calls
   async function pass(durationMs: number, stepMs = 5_000): Promise<void> {
-    for (const untilMs = nowMs + durationMs; nowMs < untilMs; ) {
+    for (const untilMs = nowMs + durationMs; nowMs < untilMs;) {
       nowMs = Math.min(nowMs + stepMs, untilMs)
       await submitReading(nowMs + leadMs)
     }

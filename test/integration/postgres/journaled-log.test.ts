@@ -1,7 +1,7 @@
 /** close() writes nothing, so opening the log again is like a start after a crash. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
@@ -53,7 +53,7 @@ async function logOf(...sizes: number[]) {
 }
 
 it('has every write after any history, with a crash anywhere in it', async () => {
-  const property = fc.asyncProperty(histories, fc.nat(10), async (steps, crashAt) => {
+  const property = fc.property(histories, fc.nat(10), async (steps, crashAt) => {
     await logOf()
     const model = new LogModel()
     for (const [place, step] of steps.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Client } from 'pg'
@@ -90,7 +90,7 @@ describe('the log in PostgreSQL', () => {
 
   it('equals a plain array after any history of writes, truncations and trims', async () => {
     await fc.assert(
-      fc.asyncProperty(histories, async (steps) => {
+      fc.property(histories, async (steps) => {
         const model = new LogModel()
         let storage = await emptyLog()
         await storage.load()

@@ -1,5 +1,5 @@
 /** Table sessions that share cached rows must see exactly what the database holds. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { fittingSql, RowCache } from '../../../platform/postgres/tables/committed-rows.ts'
@@ -96,89 +96,80 @@ async function take(session: SqlTableSession, model: Model, one: Step): Promise<
 }
 
 test('every batch sees what the database holds', async () => {
-  const property = fc.asyncProperty(
-    batches,
-    fc.integer({ min: 1, max: 6 }),
-    async (all, rowsMax) => {
-      await client.query('TRUNCATE counts, others, once')
-      const committed = new RowCache(rowsMax)
-      let model: Model = new Map()
-      for (const batch of all) {
-        const session = new SqlTableSession(client, committed)
-        for (const { steps, isKept } of batch) {
-          session.beginCommand()
-          const before = copyOf(model)
-          for (const one of steps) await take(session, model, one)
-          if (isKept) session.keepCommand()
-          else {
-            await session.undoCommand()
-            model = before
-          }
-        }
-        await session.commit(nothing)
-        for (const each of tables) {
-          const { rows } = await client.query(`SELECT id, n FROM ${each.name}`)
-          const held = new Map(rows.map((row) => [row.id, row.n]))
-          expect(held).toEqual(model.get(each.name) ?? new Map())
-          for (let key = 0; key < 5; key += 1) {
-            const known = committed.find(each, { id: key })
-            if (known !== undefined) expect(known.row?.n).toBe(held.get(key))
-          }
+  const property = fc.property(batches, fc.integer({ min: 1, max: 6 }), async (all, rowsMax) => {
+    await client.query('TRUNCATE counts, others, once')
+    const committed = new RowCache(rowsMax)
+    let model: Model = new Map()
+    for (const batch of all) {
+      const session = new SqlTableSession(client, committed)
+      for (const { steps, isKept } of batch) {
+        session.beginCommand()
+        const before = copyOf(model)
+        for (const one of steps) await take(session, model, one)
+        if (isKept) session.keepCommand()
+        else {
+          await session.undoCommand()
+          model = before
         }
       }
-    },
-  )
+      await session.commit(nothing)
+      for (const each of tables) {
+        const { rows } = await client.query(`SELECT id, n FROM ${each.name}`)
+        const held = new Map(rows.map((row) => [row.id, row.n]))
+        expect(held).toEqual(model.get(each.name) ?? new Map())
+        for (let key = 0; key < 5; key += 1) {
+          const known = committed.find(each, { id: key })
+          if (known !== undefined) expect(known.row?.n).toBe(held.get(key))
+        }
+      }
+    }
+  })
   await fc.assert(property, { numRuns: 100 })
 })
 
 test('rows that queries have selected are those of the last commit, whenever they arrive', async () => {
   let found = 0
-  const arriving = fc.infiniteStream(fc.constantFrom(0, 0, 0, 4))
-  const property = fc.asyncProperty(
-    fc.scheduler(),
-    arriving,
-    batches,
-    async (scheduler, some, all) => {
-      await client.query('TRUNCATE counts, others, once')
-      const [committed, selected] = [new RowCache(), new SelectedRows()]
-      let model: Model = new Map()
-      let visible = copyOf(model)
-      const isSelected = scheduler.scheduleFunction(async () => {})
-      const queriesGoOn = async () => {
-        for (const each of [counts, others]) {
-          const rows = [...(visible.get(each.name) ?? [])].map(([id, n]) => ({ id, n }))
-          void selected.keep(each, 'brief', () => isSelected().then(() => rows))
-          await scheduler.waitNext(Math.min(scheduler.count(), some.next().value))
-          for (let id = 0; id < 5; id += 1) {
-            const kept = selected.find(each, { id }, 'brief')
-            if (kept === undefined) continue
-            found += 1
-            expect(kept.row?.n).toBe(visible.get(each.name)?.get(id))
-            expect(selected.find(each, { id }, 'whole')).toBeUndefined()
-          }
+  const arriving = fc.iterator(fc.constantFrom(0, 0, 0, 4), { minLength: Infinity })
+  const property = fc.property(fc.scheduler(), arriving, batches, async (scheduler, some, all) => {
+    await client.query('TRUNCATE counts, others, once')
+    const [committed, selected] = [new RowCache(), new SelectedRows()]
+    let model: Model = new Map()
+    let visible = copyOf(model)
+    const isSelected = scheduler.scheduleFunction(async () => {})
+    const queriesGoOn = async () => {
+      for (const each of [counts, others]) {
+        const rows = [...(visible.get(each.name) ?? [])].map(([id, n]) => ({ id, n }))
+        void selected.keep(each, 'brief', () => isSelected().then(() => rows))
+        await scheduler.waitNext(Math.min(scheduler.count(), some.next().value ?? 0))
+        for (let id = 0; id < 5; id += 1) {
+          const kept = selected.find(each, { id }, 'brief')
+          if (kept === undefined) continue
+          found += 1
+          expect(kept.row?.n).toBe(visible.get(each.name)?.get(id))
+          expect(selected.find(each, { id }, 'whole')).toBeUndefined()
         }
       }
-      for (const batch of all) {
-        const session = new SqlTableSession(client, committed, selected)
-        for (const { steps, isKept } of batch) {
-          session.beginCommand()
-          const before = copyOf(model)
-          for (const one of steps) await take(session, model, one).then(queriesGoOn)
-          if (isKept) session.keepCommand()
-          else {
-            await session.undoCommand()
-            model = before
-          }
+    }
+    for (const batch of all) {
+      const session = new SqlTableSession(client, committed, selected)
+      for (const { steps, isKept } of batch) {
+        session.beginCommand()
+        const before = copyOf(model)
+        for (const one of steps) await take(session, model, one).then(queriesGoOn)
+        if (isKept) session.keepCommand()
+        else {
+          await session.undoCommand()
+          model = before
         }
-        if (batch.length === 3) {
-          await session.abandon()
-          model = copyOf(visible)
-        } else await session.commit(nothing)
-        visible = copyOf(model)
-        await queriesGoOn()
       }
-    },
-  )
+      if (batch.length === 3) {
+        await session.abandon()
+        model = copyOf(visible)
+      } else await session.commit(nothing)
+      visible = copyOf(model)
+      await queriesGoOn()
+    }
+  })
   await fc.assert(property, { numRuns: 100 })
   expect(found).toBeGreaterThan(100)
 })

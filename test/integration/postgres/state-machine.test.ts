@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Client } from 'pg'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
@@ -545,7 +545,7 @@ describe('replicas', () => {
     const step = fc.tuple(commands, fc.boolean(), fc.boolean())
     const history = fc.array(step, { minLength: 10, maxLength: 30 })
     await fc.assert(
-      fc.asyncProperty(history, async (steps) => {
+      fc.property(history, async (steps) => {
         const [singly, cut] = [await Machine.create(), await Machine.create('other')]
         const oneByOne: AppliedResult[] = []
         for (const [one] of steps) oneByOne.push(...(await singly.apply(one)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { Client } from 'pg'
 import { RowCache } from '../../../platform/postgres/tables/committed-rows.ts'
@@ -91,7 +91,7 @@ const rows = fc.uniqueArray(
 describe('a table session', () => {
   it('returns the same from memory as from the database', async () => {
     await fc.assert(
-      fc.asyncProperty(rows, async (written) => {
+      fc.property(rows, async (written) => {
         await client.query('TRUNCATE things')
         const first = session()
         for (const row of written) first.put(things, row)

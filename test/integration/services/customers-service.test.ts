@@ -282,7 +282,7 @@ describe('sessions', () => {
     await shopper()
     const request = { ...read, role: 'BUYER', accountId, tokenHash, limit: 2 } as const
     const pages = [await client.listSessions(request, withDeadline())]
-    for (let cursor = pages[0]?.nextCursor ?? ''; cursor !== ''; ) {
+    for (let cursor = pages[0]?.nextCursor ?? ''; cursor !== '';) {
       const next = await client.listSessions({ ...request, cursor }, withDeadline())
       pages.push(next)
       cursor = next.nextCursor

@@ -1,5 +1,5 @@
 /** Sales, imports and Undo in any order, against a seller's own books. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { listOf, Shop } from './shop.ts'
 
@@ -128,7 +128,7 @@ class Seller {
 it('sales, imports and Undo never leave a unit for sale that nobody has put up, and lose none [I23]', async () => {
   const steps = fc.array(fc.oneof(trade, anImport, anUndo), { maxLength: 20, size: 'max' })
   await fc.assert(
-    fc.asyncProperty(steps, async (all) => {
+    fc.property(steps, async (all) => {
       const seller = new Seller(await Shop.with(10))
       const check = () => expect(seller.shop.forSale).toBe(Math.max(0, seller.free))
       for (const step of all) {

@@ -162,8 +162,7 @@ function send<T>(
 }
 
 type Settled<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: unknown }
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: unknown }
 
 async function settled<T>(effect: () => T | Promise<T>): Promise<Settled<T>> {
   try {

@@ -1,5 +1,5 @@
 /** The property of all random scenarios: no rule of docs/reference/rules.md is broken. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 
 export type Play<Scenario> = (scenario: Scenario) => Promise<{
@@ -24,7 +24,7 @@ export async function expectRulesKept<Scenario>(
   runs: Runs,
 ): Promise<string[]> {
   const seen = new Set<string>()
-  const property = fc.asyncProperty(scenarios, async (scenario) => {
+  const property = fc.property(scenarios, async (scenario) => {
     const { problems, reached = [] } = await play(scenario)
     expect(problems).toEqual([])
     for (const state of reached) seen.add(state)
@@ -37,7 +37,7 @@ export async function expectSameRuns<Scenario>(
   scenarios: fc.Arbitrary<Scenario>,
   play: Play<Scenario>,
 ): Promise<void> {
-  const some = fc.sample(scenarios, { seed: 1, numRuns: 3 })
+  const some = await fc.sample(scenarios, { seed: 1, numRuns: 3 })
   const playAll = () => Promise.all(some.map((scenario) => play(scenario)))
   const runs = await playAll()
   expect(runs.flatMap(({ reached = [] }) => reached)).not.toEqual([])

@@ -1,7 +1,7 @@
 /**
  * Everything that happens in one run of the property test, as a value that fast-check can shrink.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Tier, tiers } from '../../../common/fair-queue.ts'
 import { slotStart } from '../../../common/product-groups.ts'
 import type { HostedPlan } from './hosted/plan.ts'

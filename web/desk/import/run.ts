@@ -152,7 +152,7 @@ export async function undoImport(
     if (status === 'edited') drafted.add(edit.id)
   })
   const unwanted = added.flatMap(({ id }) => (drafted.has(id) ? [] : id))
-  for (let ids = unwanted; ids.length > 0; ) {
+  for (let ids = unwanted; ids.length > 0;) {
     await call(() => seller.removeItems(ids.slice(0, batchLimits.items)))
     ids = ids.slice(batchLimits.items)
     store.write({ ...last, ids, unanswered: undefined })

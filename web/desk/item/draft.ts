@@ -10,14 +10,7 @@ import type { ItemBody } from '../../../roles/api/bodies.ts'
 export type DraftPicture = string | { readonly base64: string; readonly url: string }
 
 export type TextField =
-  | 'name'
-  | 'category'
-  | 'keywords'
-  | 'condition'
-  | 'price'
-  | 'quantity'
-  | 'sku'
-  | DetailName
+  'name' | 'category' | 'keywords' | 'condition' | 'price' | 'quantity' | 'sku' | DetailName
 
 export type Draft = Readonly<Record<TextField, string>> & {
   readonly options: readonly Option[]

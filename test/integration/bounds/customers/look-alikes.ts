@@ -135,7 +135,7 @@ export function lookAlikeTests(postgres: () => Postgres): void {
       times(1_100, () => 'Mill'),
     )
     const ids: unknown[] = []
-    for (let cursor = Number.MAX_SAFE_INTEGER; cursor > 0; ) {
+    for (let cursor = Number.MAX_SAFE_INTEGER; cursor > 0;) {
       const { lookAlikes, count, nextCursor } = await page({ cursor })
       expect(count).toBe(1_000)
       ids.push(...lookAlikes.map(({ shop }) => shop?.sellerId))

@@ -2,7 +2,7 @@
  * The strategies of a seller who tries to keep the money, of a buyer who tries to be paid twice,
  * and of a bank. They only steer a story. fairness.ts says what nobody may achieve.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Step, stepAmong, sure } from './steps.ts'
 
 export type Steps = fc.Arbitrary<readonly Step[]>

@@ -1,5 +1,5 @@
 /** The steps of stories. Some aim at a limit, which is known only when their turn has come. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { alive } from '../scenario.ts'
 import type { Deed, Verb } from './model/deeds.ts'
 import type { Model } from './model/model.ts'

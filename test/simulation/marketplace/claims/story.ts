@@ -1,5 +1,5 @@
 /** What happens to one order, as a value that fast-check can shrink. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { fickleBank, greedyBuyer, inTurn, type Steps, stingySeller } from './adversaries.ts'
 import { type Sale, verbs } from './model/deeds.ts'
 import { type Step, stepAmong, sure } from './steps.ts'

@@ -1,5 +1,5 @@
 /** Purchases that are paid on Stripe's page, with its real SDK: see ../run.ts and stripe.ts. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { PlantedBug } from '../bugs.ts'
 import { currencies } from '../money/plan.ts'

@@ -1,5 +1,5 @@
 /** What buyers do on Stripe's page, and what goes wrong there, as a value that fast-check can shrink. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Fault } from '../../../stripe/account.ts'
 
 export type Payer = {

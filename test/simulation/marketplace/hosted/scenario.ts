@@ -1,5 +1,5 @@
 /** Any scenarios, with buyers who pay on Stripe's page. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Scenario } from '../scenario.ts'
 import { type HostedPlan, hostedPlans } from './plan.ts'
 

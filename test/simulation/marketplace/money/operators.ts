@@ -120,7 +120,7 @@ export class Operators {
     const { groups } = this.#premises
     this.#runs.add(runId)
     for (const group of groups) {
-      for (let isComplete = false; !isComplete; ) {
+      for (let isComplete = false; !isComplete;) {
         const request = { context: this.#newWrite(), runId, groups: groups.length, minimum: 1 }
         const advancing = operator.ask(group, (client, by) => client.advanceRun(request, by))
         // After a restore, a run cannot be finished. It never gets a file.

@@ -1,5 +1,5 @@
 /** The scenarios of ../orders/, with awkward prices, and items that the marketplace sells itself. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { orderPlans } from '../orders/plan.ts'
 import { withOrders } from '../orders/scenario.ts'
 import { type Scenario, scenarios } from '../scenario.ts'

@@ -1,5 +1,5 @@
 /** What buyers and sellers do about deliveries and orders, as a value that fast-check can shrink. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Zone } from '../../../../common/orders/shipping.ts'
 
 const actionNames = [

@@ -1,5 +1,5 @@
 /** The scenarios of ../scenario.ts, with a second seller, deliveries, and actions about orders. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { alive, type Cart, type Scenario, scenarios, storeScenarios } from '../scenario.ts'
 import { cashiers } from '../stores/plan.ts'
 import { type OrderPlan, orderPlans } from './plan.ts'

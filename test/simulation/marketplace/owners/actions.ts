@@ -171,7 +171,7 @@ export async function attend(world: World, index: number): Promise<string[]> {
   for (const action of orders?.actions[index] ?? []) {
     const item = cart.lines[action.line % cart.lines.length]?.item ?? 0
     await person.sleep(action.afterMs)
-    for (const untilMs = person.nowMs() + patienceMs; person.nowMs() < untilMs; ) {
+    for (const untilMs = person.nowMs() + patienceMs; person.nowMs() < untilMs;) {
       if (await perform(world, purchase, item, action).catch(world.report)) {
         done.push(action.kind)
         break

@@ -1,5 +1,5 @@
 /** Everything that happens in one run with three marketplaces, of which two have two groups. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type HostedPlan, hostedPlans } from '../hosted/plan.ts'
 import type { Stall } from '../network.ts'
 import { alive } from '../scenario.ts'

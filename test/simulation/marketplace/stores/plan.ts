@@ -1,5 +1,5 @@
 /** What happens in the stores during a run, as a value that fast-check can shrink. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** None of these may ever take a unit that the marketplace has promised. */
 const orderly = ['sell', 'accept', 'accept', 'refuse', 'hand-over', 'hand out', 'hand out'] as const

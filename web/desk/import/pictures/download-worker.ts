@@ -8,8 +8,7 @@ import { watchDownload } from '../../../../seller/import/pictures/patience.ts'
 
 /** The answer to an address, on the port that came with it. `problem` follows the picture's name. */
 export type Download =
-  | { readonly blob: Blob }
-  | { readonly problem: string; readonly isLate?: true }
+  { readonly blob: Blob } | { readonly problem: string; readonly isLate?: true }
 
 async function download(address: string): Promise<Download> {
   const { signal, noteReceived, stop, problem } = watchDownload()
