@@ -51,6 +51,7 @@ import { disputeCalls } from './refunds/disputes.ts'
 import { returnCalls } from './refunds/returns.ts'
 import { reservationCalls } from './reservations/calls.ts'
 import { lostCreditCalls } from './reservations/lost-credits.ts'
+import { lostUnitsCalls } from './reservations/lost-units.ts'
 import type { Routes, Unrouted } from './route.ts'
 import { saleQueries } from './sales/queries.ts'
 import { rankingQueries } from './sales/rankings.ts'
@@ -80,6 +81,7 @@ export const productsCalls = {
   ...searchCalls,
   ...reservationCalls,
   ...lostCreditCalls,
+  ...lostUnitsCalls,
   ...saleQueries,
   ...rankingQueries,
   ...shippingCalls,

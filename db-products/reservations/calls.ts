@@ -22,6 +22,7 @@ import { wantedDelivery } from '../shipping/fields.ts'
 import { beforeRestore } from '../stores/tables.ts'
 import { bought } from '../votes/tables.ts'
 import { reserveDelivery } from './delivery.ts'
+import { anyLostSale, counterOf, hasLostSales, putBack, withOwnUnits } from './lost-units.ts'
 import {
   confirm,
   hold,
@@ -97,11 +98,15 @@ const reserving = command('reserve', {
     ),
   prefetch({ purchaseId, buyerId, lines }, keys) {
     keys.addNew(reservations, { purchase_id: purchaseId })
+    keys.add(counters, anyLostSale)
     for (const one of lines) prefetchItem(one, keys)
     // For confirm. If that is in the same batch, it finds no reservation when it looks ahead.
     for (const { item } of lines) keys.add(bought, { buyer_id: buyerId, serial: item.serial })
   },
-  async prefetchFound({ lines, delivery }, keys, tables) {
+  async prefetchFound({ purchaseId, lines, delivery }, keys, tables) {
+    if (await hasLostSales(tables)) {
+      keys.add(counters, ...lines.map(({ item }) => counterOf(purchaseId, item)))
+    }
     for (const { item } of delivery ? lines : []) {
       const found = await findItem(item, tables)
       if (found !== undefined) keys.add(shipping, { seller_id: found.seller_id })
@@ -206,7 +211,7 @@ async function reserve(
   for (const line of command.lines) {
     const found = await findItem(line.item, tables)
     if (found === undefined) return itemNotFound(line.item)
-    const item = await asOffered(found, tables)
+    const item = await asOffered(await withOwnUnits(found, command.purchaseId, tables), tables)
     wanted.push({ line, item, isRenamed: (item.renamed?.count ?? 0) > (line.renames ?? 0) })
   }
   const refusal = refusalOf(wanted, command.currency)
@@ -222,6 +227,7 @@ async function reserve(
   const reservation = { purchase_id: command.purchaseId, buyer_id: command.buyerId, lines }
   const unreachable = await openTrades(reservation, tables, groupTimeMs)
   if (unreachable !== undefined) return unreachable
+  await putBack(command, tables)
   return succeed(await hold({ ...reservation, delivery: delivery.value }, tables, groupTimeMs))
 }
 

@@ -9,7 +9,13 @@ import { AppError } from '../../common/errors.ts'
 import { commandLineCall } from '../../office/work/office.ts'
 import { beginEntry } from '../../office/work/audit-log.ts'
 import { requireState } from '../../office/work/money/lost/decide.ts'
-import { followAll, modeOf, type ProviderCall } from '../../office/work/money/lost/provider.ts'
+import {
+  type Followed,
+  followAll,
+  modeOf,
+  type ProviderCall,
+} from '../../office/work/money/lost/provider.ts'
+import { countLostUnits } from '../../office/work/money/lost/stock.ts'
 import { advanceLost, type LostPayment, readLost } from '../../office/work/money/lost/records.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -177,7 +183,11 @@ async function settleAll(
       : settlePurchase(books, parts.steps)
     await carryOut(purchaseId, settling)
   }
-  await listLost(disputedIn(before).keys(), parts, undone)
+  for (const waiting of await listLost(disputedIn(before).keys(), parts, undone)) {
+    const taking = { ...call, groups: parts.steps.products, restock: false }
+    const [id, steps] = [waiting.lost.purchaseId, await countLostUnits(waiting, taking)]
+    if (steps.length > 0) done.set(id, [...(done.get(id) ?? []), ...steps])
+  }
   const voided = await decideToVoid(unwanted, call)
   for (const id of sources.stripe?.withUnrecorded ?? []) {
     const [{ books } = {}] = await purchases(sources).look([id])
@@ -201,12 +211,15 @@ async function settleAll(
   }
 }
 
-/** Records what is left of these purchases, and ends the cases that the provider has ended. */
+/**
+ * Records what is left of these purchases, and ends the cases that the provider has ended. Resolves
+ * with those that wait.
+ */
 async function listLost(
   purchaseIds: Iterable<string>,
   { sources, call }: Parts,
   undone: SettleOptions['undone'],
-): Promise<void> {
+): Promise<Followed[]> {
   for (const id of purchaseIds) {
     const { books, differences = [] } = (await lookAt(id, purchases(sources))) ?? {}
     if (books !== undefined && !isPortalOrder(id))
@@ -214,7 +227,10 @@ async function listLost(
   }
   requireStripe(sources)
   // A key can follow only the payments of its own mode. The list says so about the others.
-  await followAll(call, (lost) => lost.checkoutId === '' || modeOf(lost) === sources.stripeMode)
+  return await followAll(
+    call,
+    (lost) => lost.checkoutId === '' || modeOf(lost) === sources.stripeMode,
+  )
 }
 
 /** `--void` is a decision like `./agora lost-payments refund`, so it must come before any other. */

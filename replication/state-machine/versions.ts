@@ -21,7 +21,7 @@ export const stateVersion = 26
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = '6240167be446ca8c'
+export const stateShape = 'f92ffc20cd314e1f'
 
 /** The versions that releases have had, oldest first. */
 export const releasedVersions = [1, 9, 14, 20, 24] as const

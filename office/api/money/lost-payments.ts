@@ -25,7 +25,7 @@ export const lostKey = z.strictObject({
 
 export const lostRefund = withNote.extend({
   restock: flag.default(false).meta({
-    description: 'Puts the units of its orders back on sale. Those without an order still are.',
+    description: 'Puts its units back on sale.',
   }),
 })
 

@@ -1,6 +1,5 @@
 /** What the pages and the command line say about balances and payouts. */
 import type { BankWarningBody, LeftOutBody, PaymentProblemBody, SepaObstacle } from './bodies.ts'
-import type { LostPaymentBody } from './lost-payments.ts'
 
 /** A bank account that was entered so shortly before a run is worth a second look. */
 export const RECENT_CHANGE_DAYS = 7
@@ -44,15 +43,4 @@ export const problemTexts: Readonly<Record<PaymentProblemBody['kind'], string>> 
   refund_foreign: 'refund made at Stripe',
   refund_repeated: 'refund made twice',
   dispute: 'dispute',
-}
-
-/** Warns that the units of a lost sale can be sold twice. Empty if they cannot. */
-export function stockText({
-  quantity,
-  hasOrder,
-  onSale,
-}: LostPaymentBody['lines'][number]): string {
-  if (hasOrder || onSale === null) return ''
-  if (onSale < quantity) return `${onSale || 'None'} on sale now, so it may have been sold twice`
-  return onSale === quantity ? 'It is on sale again, and the seller has no other' : ''
 }

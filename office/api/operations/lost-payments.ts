@@ -41,7 +41,7 @@ export const keepLostPayment = define({
   method: 'post',
   path: '/v1/lost-payments/{id}/keep',
   id: 'keepLostPayment',
-  summary: 'Keep a lost payment, credit its sellers, and take its units off sale',
+  summary: 'Keep a lost payment, and credit its sellers',
   description: `The commission is that of today. ${repeats}`,
   params: lostKey,
   body: lostKeeping,

@@ -201,7 +201,7 @@ function addLostCommands(parent: Command): void {
       runConnected(flags, async (to) => (await lost()).keep(to, id, flags)),
     )
   decision('refund', 'give the money back')
-    .option('--restock', 'if sellers still have its orders: put their units back on sale')
+    .option('--restock', 'put its units back on sale')
     .action((id: string, { note, restock = false, ...flags }) =>
       runConnected(flags, async (to) => (await lost()).refund(to, id, { note, restock })),
     )

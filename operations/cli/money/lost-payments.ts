@@ -6,7 +6,6 @@ import type {
   LostPaymentBody,
   LostRefundRequest,
 } from '../../../office/api/money/lost-payments.ts'
-import { stockText } from '../../../office/api/money/words.ts'
 import * as decisions from '../../../office/work/money/lost/decide.ts'
 import { listLostPayments, toCreditOf } from '../../../office/work/money/lost/list.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
@@ -32,8 +31,7 @@ function describe(connection: Connection, lost: LostPaymentBody): string {
   const goods = lost.lines.map((line) => {
     const { quantity, name, itemId, price, sellerId, seller } = line
     const from = sellerId === null ? 'a partner' : payeeText({ sellerId, seller })
-    const what = `${quantity} × ${name ?? 'item'} (${itemId}) at ${shown(price)}, from ${from}`
-    return [what, stockText(line)].filter(Boolean).join('. ')
+    return `${quantity} × ${name ?? 'item'} (${itemId}) at ${shown(price)}, from ${from}`
   })
   if (shipping.amount > 0) goods.push(`${shown(shipping)} of shipping`)
   const credits = shares?.map((share) => `${shown(share.amount)} to ${payeeText(share)}`) ?? []

@@ -34,6 +34,10 @@ export async function decideLostPayments(
     .filter((one) => leftOf(one) > 0 && !purchases.some(({ id }) => id === one.reference))
     .filter((one) => !isListed(one))
     .map((one) => `Stripe has ${leftOf(one)} for ${one.reference}, which is lost and not listed.`)
+  // Each item of the drill is one of a kind.
+  for (const { itemId, onSale } of listed.flatMap(({ lines }) => lines)) {
+    if (onSale) wrong.push(`${itemId} is for sale, although a lost payment has bought it.`)
+  }
   for (const [place, lost] of listed.entries()) {
     const decision = decisionOf(lost, place)
     await victim.succeed(['lost-payments', ...decision])

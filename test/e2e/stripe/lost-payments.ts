@@ -53,13 +53,13 @@ export function lostPaymentRules(market: () => StripeMarket): void {
     expect(JSON.parse(metadata?.agora_goods_0 ?? '')).toEqual([[line], []])
   })
 
-  it('each waits with what Stripe knows, and status has their sum [Y23]', async () => {
+  it('each waits with what Stripe knows, its units are off sale, and status has their sum [Y23]', async () => {
     const { kept, second, older, vase, mug } = shop
     const total = '6 lost payments of 161.50 USD wait for your decision'
-    expect(await agora('settle')).toMatchObject({
-      status: 5,
-      stdout: expect.stringContaining(`${total}: ./agora lost-payments`),
-    })
+    const { status, stdout } = await agora('settle')
+    expect(status).toBe(5)
+    expect(stdout).toContain(`${total}: ./agora lost-payments`)
+    expect(stdout).toContain(`took 1 × ${vase.id} off sale`)
     expect((await agora('status')).stdout.replace(/\s+/g, ' ')).toContain(total)
     const all = new Map((await listed()).map((one) => [one.id, one]))
     expect(all.get(kept.id)).toMatchObject({
@@ -69,8 +69,8 @@ export function lostPaymentRules(market: () => StripeMarket): void {
       paidAt: expect.any(String),
       url: expect.stringContaining('dashboard.stripe.com/test/search?query=pi_'),
       lines: [
-        { itemId: vase.id, name: vase.name, quantity: 1, onSale: 1 },
-        { itemId: mug.id, sellerId: mug.sellerId, quantity: 2, onSale: 8 },
+        { itemId: vase.id, name: vase.name, quantity: 1, onSale: 0 },
+        { itemId: mug.id, sellerId: mug.sellerId, quantity: 2, onSale: 0 },
       ],
       shares: [
         { sellerId: vase.sellerId, amount: usd(5_450), shipping: usd(450) },
@@ -79,10 +79,9 @@ export function lostPaymentRules(market: () => StripeMarket): void {
     })
     expect(all.get(second.checkoutId)).toMatchObject({ kind: 'second_payment' })
     expect(all.get(older.id)).toMatchObject({ description: '3 items', lines: [], shares: null })
-    expect((await agora('lost-payments')).stdout).toContain('It is on sale again')
   })
 
-  it('keeping credits each seller once, less commission, and takes the units off sale [Y24]', async () => {
+  it('keeping credits each seller once, less commission, and restocks nothing [Y24]', async () => {
     const { kept, ada, bea, vase, mug } = shop
     const both = await Promise.all([1, 2].map(() => json('lost-payments', 'keep', kept.id)))
     expect(both).toMatchObject([{ outcome: 'kept' }, { outcome: 'kept' }])
@@ -91,7 +90,7 @@ export function lostPaymentRules(market: () => StripeMarket): void {
     const buyer = await newBuyer(market().report)
     expect([await buyer.getItem(vase.id), await buyer.getItem(mug.id)]).toMatchObject([
       { quantity: 0 },
-      { quantity: 6 },
+      { quantity: 0 },
     ])
     for (const words of [['lost-payments', 'refund'], ['refund']]) {
       const refused = { status: 5, stderr: expect.stringContaining('was kept') }
@@ -124,10 +123,12 @@ export function lostPaymentRules(market: () => StripeMarket): void {
       stdout: expect.stringContaining('credited 5.50 USD to seller'),
     })
     await agora('lost-payments', 'keep', second.checkoutId)
-    for (const { id } of [partly, disputed]) await agora('lost-payments', 'refund', id)
+    await agora('lost-payments', 'refund', partly.id)
+    await agora('lost-payments', 'refund', disputed.id, '--restock')
     expect([partly, disputed, second].map(refundedOf)).toEqual([2_000, 2_000, 0])
 
     expect(await agora('settle')).toMatchObject({ status: 0 })
+    expect((await shop.bea.getItem(mug.id)).item.quantity).toBe(2)
     const { differences, money, lostPayments }: AuditReport = await json('audit')
     expect([differences, lostPayments.count, await listed()]).toEqual([[], 0, []])
     expect(money).toMatchObject({ adjustments: 0, lostInRestores: 0, unexplained: 0 })

@@ -214,9 +214,10 @@ describe('./agora restore --until', { ...needs(linux), timeout: 600_000 }, () =>
     const { items } = await json('lost-payments')
     expect(items).toMatchObject([{ buyer: { name: 'keeper' } }])
     expect(items[0].id).not.toBe(latecomer.purchaseId)
+    expect(said).toContain(`took 1 × ${itemId} off sale`)
     const { quantity } = (await seller.getItem(itemId)).item
     await machine.succeed(['lost-payments', 'keep', items[0].id])
-    expect((await seller.getItem(itemId)).item.quantity).toBe(quantity - 1)
+    expect((await seller.getItem(itemId)).item.quantity).toBe(quantity)
     await machine.succeed(['audit'])
     for (const old of ['.agora-old', '.agora-old-2']) {
       await machine.succeed(['down', '--purge', '--data-dir', old])

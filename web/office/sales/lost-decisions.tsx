@@ -42,10 +42,10 @@ function RefundDialog({ lost: { id, amount, lines }, onClose }: Props & Closing)
     >
       <p>
         It goes back to the card, which cannot be undone.{' '}
-        {hasOrders ? 'Its sellers lose it, as in any refund.' : 'No balance and no stock changes.'}{' '}
-        Nobody gets an email from the marketplace.
+        {hasOrders ? 'Its sellers lose it, as in any refund.' : 'No balance changes.'} Nobody gets
+        an email from the marketplace.
       </p>
-      {hasOrders && (
+      {lines.length > 0 && (
         <Check label="Put the units back on sale" isOn={restock} onChange={setRestock} />
       )}
     </ActionDialog>
@@ -123,7 +123,7 @@ function effectOfKeeping({ state, toCredit, lines }: LostPaymentBody): string {
   if (state === 'keeping') return 'This finishes what was decided before.'
   if (toCredit.amount === 0) return 'No balance and no stock changes.'
   const stock =
-    lines.length > 0 ? 'The units are taken off sale.' : 'Ask the sellers to correct their stock.'
+    lines.length > 0 ? 'The units stay off sale.' : 'Ask the sellers to correct their stock.'
   return `The sellers get it, less commission. ${stock} They get no order, so tell them what to deliver.`
 }
 

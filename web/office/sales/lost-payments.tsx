@@ -1,8 +1,7 @@
 /** The payments and refunds whose records a restore has lost, until the operator has decided them. */
 import { CircleCheck } from 'lucide-preact'
 import type { LostPaymentBody } from '../../../office/api/money/lost-payments.ts'
-import { stockText } from '../../../office/api/money/words.ts'
-import { Badge, Empty, Notice } from '../../kit/components.tsx'
+import { Badge, Empty } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { timeText } from '../../kit/words.ts'
 import { office } from '../office.ts'
@@ -52,11 +51,6 @@ function lostRow(lost: LostPaymentBody) {
       <div class="stack">
         <p>{lost.advice}</p>
         <Facts of={facts} />
-        {lost.lines.filter(stockText).map((line) => (
-          <Notice key={line.itemId} tone="warning">
-            <ItemLink id={line.itemId} name={line.name} />: {stockText(line)}.
-          </Notice>
-        ))}
         <Missing sentences={lost.missing} />
       </div>
       <div class="row entry-actions">

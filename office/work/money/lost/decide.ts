@@ -18,6 +18,7 @@ import { canBePaid, findLost, planFor } from './list.ts'
 import { follow, type Followed, modeOf } from './provider.ts'
 import { advanceLost, lastRefundId, type LostPayment } from './records.ts'
 import { areCreditsOf, creditsOf, type Share, sellerIdIn, sumOfShares } from './shares.ts'
+import { countLostUnits } from './stock.ts'
 
 type Outcome = api.LostDecisionBody['outcome']
 
@@ -81,6 +82,8 @@ export async function refundLostPayment(
     const steps = await giveBack(call, decided, details.amountLeft)
     await finishing('The buyer has the money. Repeat the refund to finish it.', async () => {
       steps.push(...(await takeSalesBack(call, decided, restock)))
+      const putting = { ...call, groups: call.office.productGroups, restock }
+      if (restock) steps.push(...(await countLostUnits({ lost: decided, details }, putting)))
       await advanceLost(call, decided, 'refunded', { amountLeft: 0 })
     })
     return { ...done, steps }
@@ -197,8 +200,8 @@ async function credit(call: OfficeCall, lost: LostPayment, one: Credit): Promise
   const units = taken.map(({ itemId, quantity }) => {
     const sold = one.lines.find((line) => line.itemId === itemId)?.quantity ?? 0
     return quantity === sold
-      ? `took ${sold} × ${itemId} off sale`
-      : `took only ${quantity} of ${sold} × ${itemId} off sale, so ask the seller to check the stock`
+      ? `counted ${sold} × ${itemId} as sold`
+      : `counted only ${quantity} of ${sold} × ${itemId} as sold, so ask the seller to check the stock`
   })
   const isPaid = creditedIn([one]) > 0
   return [...(isPaid ? [`credited ${shown(call, net)} to ${payee}${less}`] : []), ...units]

@@ -14,7 +14,7 @@ import { dashboardUrl } from '../problems.ts'
 import { moneyAt, readSums } from '../sums.ts'
 import { follow, type Followed, modeOf, recordedDetails } from './provider.ts'
 import { type LostPayment, readLost, readLostPage } from './records.ts'
-import { nothingToCredit, type Plan, planOf, sellerIdIn } from './shares.ts'
+import { goodsOf, nothingToCredit, type Plan, planOf, sellerIdIn } from './shares.ts'
 
 /** Stripe allows 25 requests a second. */
 const AT_ONCE = 5
@@ -72,8 +72,7 @@ export async function planFor(call: OfficeCall, { lost, details }: Followed): Pr
   ) {
     return nothingToCredit
   }
-  const goods = details.goods ?? lost.undone ?? undefined
-  const plan = planOf({ ...details, goods, booked: lost.booked })
+  const plan = planOf({ ...details, goods: goodsOf(lost, details), booked: lost.booked })
   const known = await Promise.all((plan.shares ?? []).map((one) => canBePaid(call, one.sellerId)))
   return known.every(Boolean) ? plan : { ...plan, shares: undefined }
 }

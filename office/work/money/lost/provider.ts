@@ -76,12 +76,17 @@ export async function follow(call: ProviderCall, before: LostPayment): Promise<F
   return { lost: isSame ? before : await advanceLost(call, before, to, { amountLeft }), details }
 }
 
-/** `mayHaveChanged`: picks among the open ones, because Stripe limits the reads of a month. */
+/**
+ * Resolves with those that are still not decided. `mayHaveChanged` picks among the open ones, because
+ * Stripe limits the reads of a month.
+ */
 export async function followAll(
   call: ProviderCall,
   mayHaveChanged: (lost: LostPayment) => boolean,
-): Promise<void> {
+): Promise<Followed[]> {
+  const all: Followed[] = []
   for (const lost of (await readLost(call)).filter(isUndecided)) {
-    if (lost.state === 'disputed' || mayHaveChanged(lost)) await follow(call, lost)
+    if (lost.state === 'disputed' || mayHaveChanged(lost)) all.push(await follow(call, lost))
   }
+  return all.filter(({ lost }) => isUndecided(lost))
 }

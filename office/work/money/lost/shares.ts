@@ -39,15 +39,24 @@ export const nothingToCredit: Plan = { toCredit: 0, shares: [], unbooked: noGood
 export const sellerIdIn = (sender: string): number | undefined =>
   sender.includes('/') ? undefined : Number(sender)
 
+/** What was bought, as the provider or else the store of backups knows it. */
+export function goodsOf(
+  { undone }: { readonly undone: Goods | null },
+  { goods }: { readonly goods: Goods | undefined },
+): Goods {
+  return goods ?? undone ?? noGoods
+}
+
+export function unbookedOf({ lines, postage }: Goods, booked: Goods): Goods {
+  const hasNoOrder = ({ sender }: { readonly sender: string }): boolean =>
+    !booked.lines.some((line) => line.sender === sender)
+  return { lines: lines.filter(hasNoOrder), postage: postage.filter(hasNoOrder) }
+}
+
 export function planOf({ amountLeft, booked, goods = noGoods }: Known): Plan {
   const toCredit = Math.max(0, amountLeft - costOf(booked))
   if (toCredit === 0) return nothingToCredit
-  const hasNoOrder = ({ sender }: { readonly sender: string }): boolean =>
-    !booked.lines.some((line) => line.sender === sender)
-  const unbooked = {
-    lines: goods.lines.filter(hasNoOrder),
-    postage: goods.postage.filter(hasNoOrder),
-  }
+  const unbooked = unbookedOf(goods, booked)
   const shares = [...groupBy(unbooked.lines, ({ sender }) => sender)].flatMap(([sender, lines]) => {
     const postage = unbooked.postage.filter((one) => one.sender === sender)
     const sellerId = sellerIdIn(sender)

@@ -22,7 +22,7 @@ export const ledgerStory = story({
   commands: [
     ...['setBankAccount', 'setLegalDetails', 'setCommission', 'adjustBalance', 'advanceRun'],
     ...['markPayout', 'enterPayout', 'unlockPayouts', 'recordPartnerPayment'],
-    ...['releaseBankAccount', 'noteFetch', 'creditLostPayment'],
+    ...['releaseBankAccount', 'noteFetch', 'creditLostPayment', 'countLostUnits'],
   ] as const,
   async run(group) {
     const [note, amount] = [text(NOTE_LENGTH_MAX), AMOUNT_MAX]
@@ -40,6 +40,9 @@ export const ledgerStory = story({
     await addDetails(group)
     const lines = times(LINES, (serial) => ({ itemId: idOf(serial), quantity: 1 }))
     const kept = { paymentId: letters(255), purchaseId: newId(), mode: 'test', goods: 1, lines }
+    for (const restock of [false, true]) {
+      await group.check('large', 'countLostUnits', { ...kept, restock })
+    }
     await group.check('large', 'creditLostPayment', { sellerId, ...kept, postage: 1 })
     for (const table of [payees, balances]) {
       await group.copyRow(table, 600, { seller_id: 'seller_id + n' })
