@@ -22,12 +22,18 @@ import { wantedDelivery } from '../shipping/fields.ts'
 import { beforeRestore } from '../stores/tables.ts'
 import { bought } from '../votes/tables.ts'
 import { reserveDelivery } from './delivery.ts'
-import { anyLostSale, counterOf, hasLostSales, putBack, withOwnUnits } from './lost-units.ts'
+import {
+  anyLostSale,
+  counterOf,
+  hasLostSales,
+  putBack,
+  releaseUnlessLost,
+  withOwnUnits,
+} from './lost-units.ts'
 import {
   confirm,
   hold,
   makingOrders,
-  release,
   reservedLine,
   shortfallOf,
   viewOf,
@@ -166,12 +172,19 @@ export const reservationCalls = {
     route: 'chosen',
     refusals: ['ILLEGAL_TRANSITION'],
     shape: byPurchaseId,
-    prefetch: ({ purchaseId }, keys) => keys.add(reservations, { purchase_id: purchaseId }),
+    prefetch({ purchaseId }, keys) {
+      keys.add(reservations, { purchase_id: purchaseId })
+      keys.add(counters, anyLostSale)
+    },
     async prefetchFound({ purchaseId }, keys, tables) {
       const held = await tables.get(reservations, { purchase_id: purchaseId })
-      if (held?.state === 'held') keys.add(items, ...held.lines.map(({ serial }) => ({ serial })))
+      if (held?.state !== 'held') return
+      keys.add(items, ...held.lines.map(({ serial }) => ({ serial })))
+      if (await hasLostSales(tables)) {
+        keys.add(counters, ...held.lines.map((one) => counterOf(purchaseId, one)))
+      }
     },
-    apply: release,
+    apply: releaseUnlessLost,
     reply: reservationReply,
   }),
 }

@@ -63,6 +63,5 @@ async function credit(
     const about = { reference: command.purchaseId, note: NOTE }
     await book({ seller_id, kind: 'adjustment', ...about, change }, tables)
   }
-  const taken = (await takeOffSale(command, tables)).map(({ added: _, ...units }) => units)
-  return succeed({ isNew: true, commission, taken })
+  return succeed({ isNew: true, commission, taken: await takeOffSale(command, tables) })
 }

@@ -1,6 +1,17 @@
 import { beforeEach, expect, it } from 'vitest'
 import type { CommandNamed } from '../calls.ts'
-import { line, putUp, reserve, reset, rowOf, run, seller, tables } from '../calls.fixture.ts'
+import {
+  line,
+  putUp,
+  release,
+  reserve,
+  reset,
+  rowOf,
+  run,
+  seller,
+  tables,
+} from '../calls.fixture.ts'
+import { items } from '../items/tables.ts'
 import { noteLive } from '../ledger/live.ts'
 
 type Count = CommandNamed<'countLostUnits'>
@@ -38,6 +49,30 @@ it('gives the units to a buyer who repeats the lost purchase, unless that is ref
   expect(await rowOf(item)).toMatchObject({ quantity: 1 })
   expect(await reserve('p1', [line(item, 2)])).toMatchObject({ ok: true })
   expect(await rowOf(item)).toMatchObject({ quantity: 1, put_up: 3 })
+})
+
+it('keeps the units off sale if that repeat fails, but not those of another purchase', async () => {
+  await count()
+  await reserve('p1', [line(item, 2)])
+  await reserve('other', [line(item, 1)])
+  for (const id of ['p1', 'p1', 'other']) await release(id)
+  expect(await rowOf(item)).toMatchObject({ quantity: 1, held: 0, put_up: 1 })
+})
+
+it('names units that it cannot take, and takes none that appear later', async () => {
+  await reserve('other', [line(item, 3)])
+  expect(await count()).toMatchObject({ value: [{ quantity: 0 }] })
+  await release('other')
+  await count()
+  expect(await rowOf(item)).toMatchObject({ quantity: 3 })
+})
+
+it('puts back no unit that an import has taken away meanwhile', async () => {
+  const lines = [{ item, quantity: 3 }]
+  await count({ lines })
+  tables.put(items, { ...(await rowOf(item)), counted: { added: 0, addedByHand: 0, owed: 1 } })
+  await count({ lines, restock: true })
+  expect(await rowOf(item)).toMatchObject({ quantity: 2, counted: { owed: 0 } })
 })
 
 it('takes nothing for a test payment once the money is real', async () => {

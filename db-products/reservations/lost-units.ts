@@ -9,13 +9,15 @@ import { itemId } from '../../common/ids.ts'
 import { type Mode, modes } from '../../common/ledger/modes.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
-import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
+import { counters } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { findItem } from '../items/rows.ts'
-import { spareOf, withMoreForSale } from '../items/stock.ts'
+import { settleOwed, spareOf, withMoreForSale } from '../items/stock.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { isLive } from '../ledger/live.ts'
+import { release } from './holds.ts'
+import { reservations } from './tables.ts'
 
 /** As many as a cart holds. */
 const LINES_MAX = 100
@@ -33,9 +35,12 @@ export const lostSale = z.object({
 })
 
 type LostSale = z.output<typeof lostSale>
+type Line = { readonly item: field.ItemReference; readonly quantity: number }
+type Sale = { readonly purchaseId: string; readonly lines: readonly Line[] }
+type Moved = field.ItemReference & { readonly quantity: number }
 export type Units = { itemId: string; quantity: number }
 
-/** It has a row once a lost sale has had units. Until then, a checkout need not look for any. */
+/** It has a row once any lost sale is counted. Until then, a checkout need not look for one. */
 export const anyLostSale = { name: 'lost sales' } as const
 
 export const counterOf = (purchaseId: string, { serial }: Pick<ItemRow, 'serial'>) => ({
@@ -54,17 +59,20 @@ export const lostUnitsCalls = {
   }),
 }
 
-/** Its value has the units that this command has moved. */
+/** Its value has the lines that this command has counted, with the units that it has moved. */
 async function count(
   sale: LostSale & { readonly restock: boolean },
   tables: TableSession,
 ): Promise<Outcome<Units[]>> {
-  if (sale.restock) return succeed(await putBack(sale, tables))
+  if (sale.restock) {
+    const back = await putBack(sale, tables)
+    await settleOwed(back, tables)
+    return succeed(back.map(unitsOf))
+  }
   if (await isTestAmongReal(sale.mode, tables)) return succeed([])
-  const lines = await takeOffSale(sale, tables)
-  return succeed(
-    lines.flatMap(({ itemId, added }) => (added > 0 ? { itemId, quantity: added } : [])),
-  )
+  // The seller may have corrected the stock since the first time.
+  const lines = await linesWhere(sale, (lost) => lost === undefined, tables)
+  return succeed(await takeOffSale({ ...sale, lines }, tables))
 }
 
 /** Such a payment changes neither stock nor balances. */
@@ -77,40 +85,33 @@ export async function isTestAmongReal(mode: Mode, tables: TableSession): Promise
  * held, sold again or in a store stay where they are.
  */
 export async function takeOffSale(
-  { purchaseId, lines }: LostSale,
+  { purchaseId, lines }: Sale,
   tables: TableSession,
-): Promise<(Units & { added: number })[]> {
-  const taken = []
+): Promise<Units[]> {
+  const taken: Units[] = []
   for (const line of lines) {
     const item = await findItem(line.item, tables)
     if (item === undefined || item.origin) continue
-    const before = await lostUnitsOf(purchaseId, item, tables)
-    const added = Math.max(0, Math.min(line.quantity - before, spareOf(item)))
-    if (added > 0) {
-      tables.put(items, withMoreUnits(item, -added))
-      tables.put(counters, { ...counterOf(purchaseId, item), value: before + added })
-      tables.put(counters, { ...anyLostSale, value: 1 })
-    }
-    taken.push({ itemId: itemId(item.category, item.serial), quantity: before + added, added })
+    const before = (await lostUnitsOf(purchaseId, item, tables)) ?? 0
+    const more = Math.max(0, Math.min(line.quantity - before, spareOf(item)))
+    if (more > 0) tables.put(items, withMoreUnits(item, -more))
+    tables.put(counters, { ...counterOf(purchaseId, item), value: before + more })
+    tables.put(counters, { ...anyLostSale, value: 1 })
+    taken.push(unitsOf({ ...line.item, quantity: before + more }))
   }
   return taken
 }
 
-type Named = { readonly item: LostSale['lines'][number]['item'] }
-
 /** Resolves with the units that are for sale again. */
-export async function putBack(
-  { purchaseId, lines }: { readonly purchaseId: string; readonly lines: readonly Named[] },
-  tables: TableSession,
-): Promise<Units[]> {
-  const back: Units[] = []
+export async function putBack({ purchaseId, lines }: Sale, tables: TableSession): Promise<Moved[]> {
+  const back: Moved[] = []
   for (const line of lines) {
-    const quantity = await lostUnitsOf(purchaseId, line.item, tables)
+    const quantity = (await lostUnitsOf(purchaseId, line.item, tables)) ?? 0
     const item = quantity > 0 ? await findItem(line.item, tables) : undefined
     if (item === undefined) continue
     tables.put(items, withMoreUnits(item, quantity))
     tables.put(counters, { ...counterOf(purchaseId, item), value: 0 })
-    back.push({ itemId: itemId(item.category, item.serial), quantity })
+    back.push({ ...line.item, quantity })
   }
   return back
 }
@@ -122,19 +123,56 @@ export async function withOwnUnits(
   tables: TableSession,
 ): Promise<ItemRow> {
   const own = await lostUnitsOf(purchaseId, item, tables)
-  return own > 0 ? withMoreUnits(item, own) : item
+  return own ? withMoreUnits(item, own) : item
+}
+
+/** Like release(). But if the repeat of a lost purchase fails, its units are still paid for. */
+export async function releaseUnlessLost(
+  command: { readonly purchaseId: string },
+  tables: TableSession,
+  groupTimeMs: number,
+): ReturnType<typeof release> {
+  const { purchaseId } = command
+  const before = await tables.get(reservations, { purchase_id: purchaseId })
+  const outcome = await release(command, tables, groupTimeMs)
+  if (before?.state !== 'held') return outcome
+  const held = before.lines.map(({ category, serial, quantity }) => ({
+    item: { category, serial },
+    quantity,
+  }))
+  const lines = await linesWhere({ purchaseId, lines: held }, (lost) => lost !== undefined, tables)
+  await takeOffSale({ purchaseId, lines }, tables)
+  return outcome
 }
 
 export async function hasLostSales(tables: Pick<TableSession, 'get'>): Promise<boolean> {
   return (await tables.get(counters, anyLostSale)) !== undefined
 }
 
+/** Undefined: no lost sale of this purchase and item was ever counted. */
 async function lostUnitsOf(
   purchaseId: string,
   item: Pick<ItemRow, 'serial'>,
   tables: TableSession,
-): Promise<number> {
-  return (await hasLostSales(tables)) ? lastNumber(counterOf(purchaseId, item).name, tables) : 0
+): Promise<number | undefined> {
+  if (!(await hasLostSales(tables))) return undefined
+  return (await tables.get(counters, counterOf(purchaseId, item)))?.value
+}
+
+async function linesWhere(
+  { purchaseId, lines }: Sale,
+  isWanted: (lostUnits: number | undefined) => boolean,
+  tables: TableSession,
+): Promise<Line[]> {
+  const wanted: Line[] = []
+  for (const line of lines) {
+    if (isWanted(await lostUnitsOf(purchaseId, line.item, tables))) wanted.push(line)
+  }
+  return wanted
+}
+
+function unitsOf({ category, serial, quantity }: Moved): Units {
+  return { itemId: itemId(category, serial), quantity }
 }
 
 function withMoreUnits(item: ItemRow, units: number): ItemRow {

@@ -29,9 +29,9 @@ function describe(connection: Connection, lost: LostPaymentBody): string {
   const { id, amount, charged, paidAt, cardLast4, buyer, address, shipping, shares, url } = lost
   const shown = (money: LostPaymentBody['amount']): string => moneyText(connection, money)
   const goods = lost.lines.map((line) => {
-    const { quantity, name, itemId, price, sellerId, seller } = line
+    const { quantity, name, itemId, price, sellerId, seller, onSale } = line
     const from = sellerId === null ? 'a partner' : payeeText({ sellerId, seller })
-    return `${quantity} × ${name ?? 'item'} (${itemId}) at ${shown(price)}, from ${from}`
+    return `${quantity} × ${name ?? 'item'} (${itemId}) at ${shown(price)}, from ${from}${onSale === null ? '' : `; ${onSale} for sale now`}`
   })
   if (shipping.amount > 0) goods.push(`${shown(shipping)} of shipping`)
   const credits = shares?.map((share) => `${shown(share.amount)} to ${payeeText(share)}`) ?? []

@@ -81,7 +81,7 @@ export function lostPaymentRules(market: () => StripeMarket): void {
     expect(all.get(older.id)).toMatchObject({ description: '3 items', lines: [], shares: null })
   })
 
-  it('keeping credits each seller once, less commission, and restocks nothing [Y24]', async () => {
+  it('keeping credits each seller once, less commission, and the units stay off sale [Y24]', async () => {
     const { kept, ada, bea, vase, mug } = shop
     const both = await Promise.all([1, 2].map(() => json('lost-payments', 'keep', kept.id)))
     expect(both).toMatchObject([{ outcome: 'kept' }, { outcome: 'kept' }])

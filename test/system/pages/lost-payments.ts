@@ -23,7 +23,7 @@ export function lostPaymentTests(visit: () => Visit, stripe: () => StandIn): voi
 
     const page = await openOffice(visit())
     await follow(page, '3 lost payments of $73.50 to decide')
-    await see(page, 'Blue vase')
+    await see(page, '0 for sale now')
     await look(page, 'office-lost-payments')
     const press = (amount: string, name: string) =>
       page.getByRole('listitem').filter({ hasText: amount }).getByRole('button', { name }).click()

@@ -123,7 +123,7 @@ function effectOfKeeping({ state, toCredit, lines }: LostPaymentBody): string {
   if (state === 'keeping') return 'This finishes what was decided before.'
   if (toCredit.amount === 0) return 'No balance and no stock changes.'
   const stock =
-    lines.length > 0 ? 'The units stay off sale.' : 'Ask the sellers to correct their stock.'
+    lines.length > 0 ? 'The units count as sold.' : 'Ask the sellers to correct their stock.'
   return `The sellers get it, less commission. ${stock} They get no order, so tell them what to deliver.`
 }
 

@@ -76,6 +76,7 @@ function Goods({ lost: { lines, shipping } }: { readonly lost: LostPaymentBody }
           {quantity} ×{' '}
           {onSale === null ? <bdi>{name ?? itemId}</bdi> : <ItemLink id={itemId} name={name} />} at{' '}
           {moneyText(price)}, from <Party account={seller} otherwise={unnamedSeller(sellerId)} />
+          {onSale !== null && `; ${onSale} for sale now`}
         </div>
       ))}
       {shipping.amount > 0 && <div>{moneyText(shipping)} of shipping</div>}

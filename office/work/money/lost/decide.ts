@@ -18,7 +18,7 @@ import { canBePaid, findLost, planFor } from './list.ts'
 import { follow, type Followed, modeOf } from './provider.ts'
 import { advanceLost, lastRefundId, type LostPayment } from './records.ts'
 import { areCreditsOf, creditsOf, type Share, sellerIdIn, sumOfShares } from './shares.ts'
-import { countLostUnits } from './stock.ts'
+import { countLostUnits, takenText } from './stock.ts'
 
 type Outcome = api.LostDecisionBody['outcome']
 
@@ -197,12 +197,7 @@ async function credit(call: OfficeCall, lost: LostPayment, one: Credit): Promise
   const payee = one.sellerId === HOUSE_SELLER ? 'the marketplace' : `seller ${one.sellerId}`
   const net = creditedIn([one]) - commission
   const less = commission > 0 ? `, after ${shown(call, commission)} of commission` : ''
-  const units = taken.map(({ itemId, quantity }) => {
-    const sold = one.lines.find((line) => line.itemId === itemId)?.quantity ?? 0
-    return quantity === sold
-      ? `counted ${sold} × ${itemId} as sold`
-      : `counted only ${quantity} of ${sold} × ${itemId} as sold, so ask the seller to check the stock`
-  })
+  const units = taken.map((units) => takenText(units, one.lines))
   const isPaid = creditedIn([one]) > 0
   return [...(isPaid ? [`credited ${shown(call, net)} to ${payee}${less}`] : []), ...units]
 }

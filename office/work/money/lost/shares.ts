@@ -47,7 +47,7 @@ export function goodsOf(
   return goods ?? undone ?? noGoods
 }
 
-export function unbookedOf({ lines, postage }: Goods, booked: Goods): Goods {
+function unbookedOf({ lines, postage }: Goods, booked: Goods): Goods {
   const hasNoOrder = ({ sender }: { readonly sender: string }): boolean =>
     !booked.lines.some((line) => line.sender === sender)
   return { lines: lines.filter(hasNoOrder), postage: postage.filter(hasNoOrder) }
