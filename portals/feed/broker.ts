@@ -104,6 +104,8 @@ const policy: AedesOptions = {
     const { clientId, password, username } = packet
     const own = createHash('sha256').update(`${password?.toString() || username} ${clientId}`)
     if (clientId !== '') packet.clientId = idPrefix + own.digest('hex')
+    // Sessions of MQTT 5 have other rules. For an unknown version, aedes sends the right refusal.
+    if (packet.protocolVersion === 5) Object.assign(packet, { protocolVersion: 0 })
     done(null, true)
   },
   maxClientsIdLength: 100,

@@ -78,6 +78,7 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
 
   it('the broker takes only partners, and passes on nothing that they publish [N6, O9]', async () => {
     await expect(subscribe(0, { password: 'wrong' })).rejects.toThrow('Not authorized')
+    await expect(subscribe(0, { protocolVersion: 5 })).rejects.toThrow(/protocol version/i)
     const partner = partnerAt(cluster())
     const early = await partner.newClient()
     const { client, heard } = await subscribe(0)
