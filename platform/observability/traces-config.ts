@@ -98,7 +98,7 @@ function timeoutMs(read: ConfigReader, variable: string, fallback: number): numb
   return read.integer(variable, fallback, [0, integerMax]) || integerMax
 }
 
-/** The variable for spans wins over the general one. */
+/** OTEL_SPAN_ATTRIBUTE_… wins over OTEL_ATTRIBUTE_…. */
 function spanLimit(read: ConfigReader, limit: string, fallback: number): number {
   const general = read.integer(`OTEL_${limit}`, fallback, [0, integerMax])
   return read.integer(`OTEL_SPAN_${limit}`, general, [0, integerMax])

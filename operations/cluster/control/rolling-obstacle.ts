@@ -38,7 +38,7 @@ export async function rollingObstacle(
   return obstacles.find((obstacle) => obstacle !== undefined)
 }
 
-/** A supervisor starts each process with its own Node.js. It finds no obstacle except on Linux. */
+/** A supervisor starts each process with its own Node.js. This check needs Linux. */
 export function nodeObstacle(supervisor: number, stopAndStart: string): string | undefined {
   // Root must not run a program that another user has chosen.
   const { uid } = statSync(`/proc/${supervisor}`, { throwIfNoEntry: false }) ?? {}
@@ -47,7 +47,7 @@ export function nodeObstacle(supervisor: number, stopAndStart: string): string |
   const major = Number(/^v(\d+)/.exec(stdout ?? '')?.[1])
   if (!(major < nodeMin)) return undefined
   return `The marketplace runs on Node ${major}, and this Agora needs ${nodeMin}. Nothing was restarted.
-Stop and start the marketplace instead; all data is kept: ${stopAndStart}.`
+A process that ends cannot start again, so stop and start it now; all data is kept: ${stopAndStart}.`
 }
 
 type Replica = {

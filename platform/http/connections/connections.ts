@@ -25,7 +25,7 @@ export type ConnectionLimits = {
  * send none.
  */
 const PIPELINED_MAX = 10
-/** How many headers a request may have. */
+/** How many headers a request may have. Each costs time, and no client needs this many. */
 const HEADERS_MAX = 500
 /** How long an address gets no new connections after a flood. */
 const REFUSE_MS = 5_000
