@@ -37,6 +37,7 @@ import { addPurchaseCommands } from '../operations/cli/purchases/command-line.ts
 import { isPackage, packageRoot } from '../platform/assets.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { write } from '../platform/terminal/style.ts'
+import { withoutSurplus } from '../platform/terminal/surplus-arguments.ts'
 import { addPromptCommands, addSeedCommand, addStartClientsCommand } from './clients.ts'
 import { addCompletionCommand } from './completion/command-line.ts'
 import { duties } from './duties.ts'
@@ -103,6 +104,7 @@ export function createProgram(): Command {
     .configureOutput({
       writeOut: (text) => write('stdout', text),
       writeErr: (text) => write('stderr', text),
+      outputError: (text, writeError) => writeError(withoutSurplus(text)),
     })
     .exitOverride()
 

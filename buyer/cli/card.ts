@@ -5,6 +5,7 @@ import { shallowJsonIn } from '../../common/json.ts'
 import { readSecret, validateWith } from '../../platform/terminal/secrets.ts'
 import { readTextOrInput } from '../../platform/text-file.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
+import { questionContext } from '../../platform/terminal/questions.ts'
 
 const cardFields = ['name', 'number', 'expiration', 'securityCode'] as const
 
@@ -23,7 +24,7 @@ export async function readCard(file: string | undefined): Promise<Card> {
   const { name, number, expiration, securityCode } = (await import('../api/payment-card.ts'))
     .paymentCard.shape
   const ask = (message: string, rule: ZodType): Promise<string> =>
-    input({ message, validate: validateWith(rule) }, { output: process.stderr })
+    input({ message, validate: validateWith(rule) }, questionContext())
   return {
     name: await ask('Name on the card', name),
     number: await readSecret('Card number', { ...source, rule: number }),

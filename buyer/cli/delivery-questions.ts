@@ -8,9 +8,9 @@ import type { ShippingTermsBody } from '../../roles/api/orders.ts'
 import { allZones, placeText } from '../../roles/cli/orders/show.ts'
 import type { BuyerClient, CartBody, DeliveryRequest } from '../api.ts'
 import { addressText } from './cart.ts'
+import { questionContext } from '../../platform/terminal/questions.ts'
 
 /** So that the output of the command can be piped. */
-const onStderr = { output: process.stderr }
 
 type SellerTerms = ShippingTermsBody & { readonly sellerId: number; readonly name: string }
 
@@ -56,7 +56,7 @@ async function pick<Value>(
 ): Promise<Value | undefined> {
   const { select } = await import('@inquirer/prompts')
   const choices = options.map(([name, value]) => ({ name: oneLine(name), value }))
-  return await select({ message: oneLine(question), choices }, onStderr)
+  return await select({ message: oneLine(question), choices }, questionContext())
 }
 
 async function askForAddress(): Promise<DeliveryRequest> {
@@ -64,7 +64,7 @@ async function askForAddress(): Promise<DeliveryRequest> {
   const { address: rules, optionalFormText } = await import('../../roles/api/order-fields.ts')
   const { name, line1, line2, city, region, postalCode } = rules.shape
   const ask = (message: string, rule: ZodType): Promise<string> =>
-    input({ message, validate: validateWith(rule) }, onStderr)
+    input({ message, validate: validateWith(rule) }, questionContext())
   const validate = (text: string): true | string =>
     countryIn(text) !== undefined || 'Give the name of a country, or a code such as US.'
   const address = {
@@ -74,7 +74,7 @@ async function askForAddress(): Promise<DeliveryRequest> {
     city: await ask('City', city),
     region: await ask('State or province (optional)', region),
     postalCode: await ask('Postal code (optional)', postalCode),
-    country: countryIn(await input({ message: 'Country', validate }, onStderr)) ?? '',
+    country: countryIn(await input({ message: 'Country', validate }, questionContext())) ?? '',
   }
   const contactRule = optionalFormText(recipientLimits.contact, '')
   return { address, contact: await ask('Phone or email for the carrier (optional)', contactRule) }

@@ -2,6 +2,7 @@
 import { UsageError } from '../../roles/cli/failures.ts'
 import { type Answers, type Question, questions, type Topic } from './questions.ts'
 import { problemsOf, settingsOf, type Unasked } from './settings.ts'
+import { questionContext } from '../../platform/terminal/questions.ts'
 
 const topics = Object.keys(questions) as Topic[]
 const flagOf = (topic: Topic): string => questions[topic].flag.replace(/ .*/, '')
@@ -54,7 +55,7 @@ async function ask(
     const problem = problemWith(text)
     return problem === undefined || `Expected ${problem}.`
   }
-  const context = { output: process.stderr }
+  const context = questionContext()
   try {
     if (isMasked) return await password({ message, validate, mask: true }, context)
     return await input({ message, validate, ...(usual && { default: usual }) }, context)

@@ -11,6 +11,7 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import { keyInText } from '../backup/sealed/keys.ts'
 import { fileNames, isTaken, typed } from './files.ts'
+import { questionContext } from '../../platform/terminal/questions.ts'
 
 export type KeyToMove = {
   /** Where `init` has written its file. */
@@ -50,7 +51,7 @@ async function askForKey(key: KeyToMove): Promise<void> {
   say(isTaken(key.path) ? howToMove(key) : ifLost)
   const message = 'From your copy, paste the line that begins with AGE-SECRET-KEY:'
   const validate = async (text: string) => (await whyNotProven(key, text)) ?? true
-  await password({ message, validate, mask: true }, { output: process.stderr }).catch((error) => {
+  await password({ message, validate, mask: true }, questionContext()).catch((error) => {
     throw Object(error).name === 'ExitPromptError' ? new UsageError(howToFinish) : error
   })
 }

@@ -4,6 +4,7 @@
  */
 import type { ZodType } from 'zod'
 import { readTextOrInput } from '../text-file.ts'
+import { questionContext } from './questions.ts'
 
 /** A secret is needed, but there is no terminal to ask at. */
 export class NoTerminalError extends Error {
@@ -45,9 +46,8 @@ export async function readSecret(question: string, source: SecretSource): Promis
   }
   // Loaded late, because most commands ask nothing.
   const { password } = await import('@inquirer/prompts')
-  // On stderr, so that the output of the command can be piped.
   const validate = validateWith(source.rule)
-  return await password({ message: question, mask: true, validate }, { output: process.stderr })
+  return await password({ message: question, mask: true, validate }, questionContext())
 }
 
 /** Like readSecret, but people have to type a new secret twice. */

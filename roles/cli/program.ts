@@ -3,6 +3,7 @@ import { Command, Help, InvalidArgumentError, Option } from 'commander'
 import { type CommandNode, commandTree } from '../../platform/terminal/command-tree.ts'
 import { exitCodesHelp } from '../../platform/terminal/exit-codes.ts'
 import { styled, write } from '../../platform/terminal/style.ts'
+import { withoutSurplus } from '../../platform/terminal/surplus-arguments.ts'
 import { asTyped, type TypedContext } from './context.ts'
 
 export type AddCommands<Context> = (program: Command, context: () => Context) => void
@@ -99,7 +100,7 @@ export function wholeNumber(min: number): (text: string) => number {
 
 /** commander calls operands `command-argument`. */
 function plainer(text: string): string {
-  return text.replace(
+  return withoutSurplus(text).replace(
     /^error: command-argument value '(.*)' is invalid for argument '(.*)'\./,
     "error: $2 cannot be '$1'.",
   )

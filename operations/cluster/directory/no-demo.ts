@@ -4,6 +4,7 @@ import { shellWord } from '../../../platform/postgres/processes.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import type { ClusterDirectory } from '../directory.ts'
 import { isPublicDirectory, marketplaceNameIn, settingsOfDirectory } from './public-mark.ts'
+import { questionContext } from '../../../platform/terminal/questions.ts'
 
 /** False if it is public, or takes real money. */
 export function isDemo(directory: ClusterDirectory): boolean {
@@ -49,7 +50,7 @@ export async function confirmByName(name: string, { effect, confirm }: Danger): 
 
 async function ask(message: string): Promise<string> {
   const { input } = await import('@inquirer/prompts')
-  return await input({ message }, { output: process.stderr }).catch((error) => {
+  return await input({ message }, questionContext()).catch((error) => {
     throw Object(error).name === 'ExitPromptError' ? new UsageError('Nothing was changed.') : error
   })
 }

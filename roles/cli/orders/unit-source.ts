@@ -1,6 +1,7 @@
 /** Whether the refund of a sale is for shipped units, or for open ones. People are asked. */
 import { Option } from 'commander'
 import { type UnitSource, unitSources } from '../../../common/orders/refunds.ts'
+import { questionContext } from '../../../platform/terminal/questions.ts'
 
 export const unitSourceOption = (): Option =>
   new Option(
@@ -20,5 +21,5 @@ export async function askUnitSource(
     { value: 'open', name: 'Ones that have not left. They are cancelled' },
   ] as const
   const message = 'Some units are shipped, and some have not left. Which do you refund?'
-  return await select({ message, choices }, { output: process.stderr })
+  return await select({ message, choices }, questionContext())
 }

@@ -19,6 +19,7 @@ import { type Shelf, shelvesOf } from '../view.ts'
 import { type Context, itemsNow, refresh, sayNeeds, withFreshUpdate } from './context.ts'
 import { addOrders } from './orders.ts'
 import { addSelling } from './selling.ts'
+import { questionContext } from '../../../platform/terminal/questions.ts'
 
 export function addCounterCommands(program: Command, context: () => Context): void {
   program.commandsGroup('At the counter:')
@@ -95,7 +96,7 @@ async function askForCounts(all: readonly Shelf[], context: Context): Promise<Un
   const lines: Units[] = []
   for (const shelf of due) {
     const message = `${shelf.itemId} ${oneLine(shelf.name)} (${unitsOn(shelf)} in the books):`
-    const typed = (await input({ message, validate }, { output: process.stderr })).trim()
+    const typed = (await input({ message, validate }, questionContext())).trim()
     if (typed === '') continue
     const line = { itemId: shelf.itemId, quantity: Number(typed) }
     context.open().till.count([line])

@@ -13,6 +13,7 @@ import type { Refusal } from '../file-units.ts'
 import { readOrders, type UnreadColumn } from '../order-file.ts'
 import type { Receipt } from '../view.ts'
 import { type Context, refresh, sayNeeds, withFreshUpdate } from './context.ts'
+import { questionContext } from '../../../platform/terminal/questions.ts'
 
 type Options = {
   readonly anyway: boolean
@@ -97,7 +98,7 @@ async function clearPlan(options: PlanOptions, context: Context): Promise<FilePl
     { name: 'Sell the whole file: its numbers have begun anew (--again)', value: { again: true } },
   ]
   const question = { message: 'What shall the till do?', choices }
-  const answer = await select(question, { output: process.stderr })
+  const answer = await select(question, questionContext())
   return answer && (await clearPlan({ ...options, ...answer }, context))
 }
 

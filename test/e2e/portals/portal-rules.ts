@@ -86,9 +86,8 @@ export function portalRules(cluster: () => TestCluster): void {
     expect((await orders('list')).stdout).toMatch(/3 × Bassoon +Bo, Cork, Ireland/)
     expect((await orders(`slip ${id}`)).stdout).toContain('From The marketplace\n\nBo\n1 Quay\n')
     expect((await orders(`ship ${id} --carrier \u202eDHL\u0007`)).stderr).toContain('carrier: must')
-    expect((await orders(`ship ${id} ${itemId}=2 --carrier DHL`)).stdout).toContain(
-      'Still open: 1 ×',
-    )
+    const shipped = await orders(`ship ${id} ${itemId}=2 --carrier DHL`)
+    expect(shipped.stdout, shipped.stderr).toContain('Still open: 1 ×')
     expect(JSON.parse((await orders(`cancel ${id} --json`)).stdout).state).toBe('shipped')
     expect((await orders(`ship ${id}`)).status).toBe(5)
     await buyer.requestReturn(id, { reason: 'Too loud' })

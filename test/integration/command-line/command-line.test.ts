@@ -356,6 +356,8 @@ describe('one command', () => {
     const wrong = await run('add', '2-17', 'two')
     expect(wrong).toMatchObject({ code: 2 })
     expect(wrong.stderr).toMatch(/^error: units cannot be 'two'\. Expected a whole number/)
+    const { stderr } = await run('login', 'bob', 'my-password')
+    expect(stderr).toMatch(/^error: too many arguments .* but got 2\.\n/)
     expect((await run('--profile')).stderr).toMatch(/argument missing\n\(.*\)\n$/)
     expect((await run('add', '2-17', '2')).code).toBe(0)
     const declined = await run('buy', '--card-file', join(folder, 'card.json'), '--json')
