@@ -116,6 +116,8 @@ it('settles or names all that Stripe has done since the backup [Y21, Y23, Y24]',
     [paidSince.id]: [`booked the sale of 2 × ${itemId}`, 'completed the purchase'],
     [lostHeld.id]: ['voided the authorization'],
     [lostOpen.id]: ['closed its payment page'],
+    [lost.id]: [`took 2 × ${itemId} off sale`],
+    [kept.id]: [`took 2 × ${itemId} off sale`],
   })
   expect(Object.fromEntries(named.map((one) => [one.subject, one]))).toMatchObject({
     [lost.id]: { amount: usd(2_000), cardLast4: '4242' },
