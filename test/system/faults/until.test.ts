@@ -204,7 +204,7 @@ describe('./agora restore --until', { ...needs(linux), timeout: 600_000 }, () =>
   it('goes back once more, and keeps the payments of both marketplaces', async () => {
     await machine.succeed(['backup', '--now'])
     await stopAndMoveTo('.agora-old-2')
-    const { said } = await machine.run([...restore, '--until', time])
+    const { said, out } = await machine.run([...restore, '--until', time])
     expect(said).toContain('They stay deleted')
     report = await machine.up()
     for (const name of ['leaver', 'victim']) {
@@ -214,7 +214,7 @@ describe('./agora restore --until', { ...needs(linux), timeout: 600_000 }, () =>
     const { items } = await json('lost-payments')
     expect(items).toMatchObject([{ buyer: { name: 'keeper' } }])
     expect(items[0].id).not.toBe(latecomer.purchaseId)
-    expect(said).toContain(`took 1 × ${itemId} off sale`)
+    expect(out).toContain(`took 1 × ${itemId} off sale`)
     const { quantity } = (await seller.getItem(itemId)).item
     await machine.succeed(['lost-payments', 'keep', items[0].id])
     expect((await seller.getItem(itemId)).item.quantity).toBe(quantity)
