@@ -7,6 +7,7 @@ import { canRedraw, ringBell, styled, write } from '../../platform/terminal/styl
 
 export type PromptOptions = {
   readonly text: () => string | Promise<string>
+  readonly beforePrompt?: (() => Promise<void>) | undefined
   readonly redrawsEveryMs?: number | undefined
   /** Asked at each redraw. What it returns appears above the line that is being typed. */
   readonly alerts?: (() => readonly string[]) | undefined
@@ -20,6 +21,7 @@ export type PromptOptions = {
 export async function* promptLines(options: PromptOptions): AsyncGenerator<string> {
   const history = [...options.history]
   for (;;) {
+    await options.beforePrompt?.()
     const line = await askLine(await options.text(), history, options)
     if (line === 'end') return
     if (line === 'discarded') continue

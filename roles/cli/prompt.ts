@@ -33,17 +33,17 @@ export async function runPrompt({ context, beforePrompt, ...commands }: PromptPa
     await forgetEndedSession(context)
     say(greeting(context))
   }
-  const text = async (): Promise<string> => {
-    await beforePrompt()
-    return promptText(context)
-  }
+  const text = (): string => promptText(context)
   const valuesOf: ValuesOf = (name, partial) => context.seen.after(name, partial)
-  return await readCommands({ ...commands, text, valuesOf })
+  // A slow server tells the cart only after the prompt is shown.
+  return await readCommands({ ...commands, text, valuesOf, beforePrompt, redrawsEveryMs: 500 })
 }
 
 export type CommandReader = Commands & {
   /** What stands before the cursor. */
   readonly text: () => string | Promise<string>
+  /** Runs before each line is asked for, and not at a redraw. */
+  readonly beforePrompt?: () => Promise<void>
   /** For a text that changes by itself. Default: never. */
   readonly redrawsEveryMs?: number
   /** See PromptOptions. */
@@ -98,10 +98,12 @@ function keep(history: HistoryFile, line: string): void {
   }
 }
 
-function typedLines({ history, program, text, redrawsEveryMs, alerts, valuesOf }: CommandReader) {
+function typedLines(reader: CommandReader) {
+  const { history, program, text, beforePrompt, redrawsEveryMs, alerts, valuesOf } = reader
   const tree = withExit(commandTree(program(), { flagsPassDown: true }))
   return promptLines({
     text: async () => shown(await text()),
+    beforePrompt,
     redrawsEveryMs,
     alerts,
     history: history.read(),

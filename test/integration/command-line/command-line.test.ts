@@ -60,6 +60,8 @@ let units = 0
 let buying: 'at once' | 'after a while' = 'at once'
 let isOpen = false
 let haveSessionsEnded = false
+/** The servers tell the cart only once this has resolved. */
+let cartIsTold = Promise.resolve()
 let price = item.price
 /** What the buyer has put into the cart, or accepted since. */
 let accepted = item.price
@@ -134,7 +136,8 @@ async function startServer(): Promise<string> {
   const server = createServer((request, response) => {
     const chunks: Buffer[] = []
     request.on('data', (chunk: Buffer) => chunks.push(chunk))
-    request.on('end', () => {
+    request.on('end', async () => {
+      if (request.url === '/v1/cart') await cartIsTold
       const [status, body] = answer(request, Buffer.concat(chunks).toString())
       response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
     })
@@ -285,6 +288,15 @@ describe('the prompt', needs(pseudoTerminal), () => {
     expect(shown).toMatch(/2 in cart[\s\S]*Trail Shoe[\s\S]*2 in cart · \S+> serach/)
     terminal.type(' after all\rclear\r')
     await terminal.see(/^ after all\s+buyer bob · 2 in cart · \S+> clear/)
+  })
+
+  it('shows the cart that a slow server tells late', async () => {
+    await run('login', 'bob', '--password-file', join(folder, 'password'))
+    const { promise, resolve } = Promise.withResolvers<void>()
+    cartIsTold = promise
+    const terminal = buyer()
+    await terminal.see(/buyer bob · 127/).finally(resolve)
+    await terminal.see('buyer bob · 0 in cart')
   })
 
   it('continues the session of its profile, unless that has ended', async () => {
