@@ -1,6 +1,7 @@
 import * as fs from 'node:fs'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
+import { PassThrough } from 'node:stream'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { readSettings, readValues } from '../../platform/settings/env-file.ts'
 import { problemsIn } from '../../platform/settings/problems.ts'
@@ -126,29 +127,82 @@ it('asks whether she means a restore if the store has backups', async () => {
   expect(fs.readdirSync(folder)).toContain('.env')
 })
 
-it('warns of a bucket that cannot be used', async () => {
+const keys = { backupAccessKey: 'a', backupSecretKey: 'b' }
+
+it('refuses a bucket that does not exist, and writes nothing', async () => {
   const store = createServer((_, response) => response.writeHead(404).end())
   const backups = `http://127.0.0.1:${await listenLocally(store)}/missing`
-  await run({ backups, backupAccessKey: 'a', backupSecretKey: 'b' }).finally(() => store.close())
-  expect(said).toContain(`the bucket ${backups} does not exist`)
+  await expect(run({ backups, ...keys }).finally(() => store.close())).rejects.toThrow(
+    `the bucket ${backups} does not exist`,
+  )
+  expect(fs.readdirSync(folder)).toEqual([])
 })
 
 it.each([
+  ['list', 'to list files; allow them s3:ListBucket'],
   ['PUT', 'to write files; allow them s3:PutObject'],
   ['GET', 'to read files; allow them s3:GetObject'],
   ['DELETE', 'to delete files; allow them s3:DeleteObject'],
+])('refuses keys for which the bucket refuses %s, and writes nothing', async (refused, message) => {
+  const s3 = await startFakeS3()
+  s3.refusal = (call) => (call === refused ? [403, 'AccessDenied'] : undefined)
+  await expect(run({ backups: s3.config.url, ...keys })).rejects.toThrow(message)
+  expect(fs.readdirSync(folder)).toEqual([])
+})
+
+it('names the restore to somebody whose keys can only read the backups', async () => {
+  const s3 = await startFakeS3()
+  const name = backupName('0123456789ab', '2027-01-04T13:00:00.000Z')
+  s3.objects.set(name, { bytes: Buffer.from('sealed'), etag: '' })
+  s3.refusal = (call) => (call === 'PUT' ? [403, 'AccessDenied'] : undefined)
+  await expect(run({ backups: s3.config.url, ...keys })).rejects.toThrow('./agora restore --key')
+})
+
+it('asks at a terminal for the store again, and keeps the other answers', async () => {
+  const [readOnly, working] = [await startFakeS3(), await startFakeS3()]
+  readOnly.refusal = (call) => (call === 'PUT' ? [403, 'AccessDenied'] : undefined)
+  const keyboard = Object.assign(new PassThrough(), { isTTY: true })
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(keyboard as never)
+  const running = run({ backups: readOnly.config.url, backupRegion: 'here', ...keys })
+  const ended = running.catch((error) => error.message)
+  for (const [question, answer] of Object.entries({
+    'desk:': '',
+    'How buyers pay': 'test',
+    'Your commission': '5',
+    'Mail server': '',
+    'Bucket URL': working.config.url,
+    Region: 'there',
+    'Access key': 'c',
+    'Secret key': 'd',
+  })) {
+    await expect.poll(() => said).toContain(question)
+    keyboard.write(`${answer}\r`)
+  }
+  await expect.poll(() => said).toContain('From your copy')
+  keyboard.write('\x03')
+  expect(await ended).toContain('./agora init --finish')
+  expect(said).toContain('allow them s3:PutObject')
+  expect(readValues(at('.env'))).toMatchObject({
+    COMMISSION_PERCENT: '5',
+    BACKUP_S3_URL: working.config.url,
+    BACKUP_S3_REGION: 'there',
+    BACKUP_S3_SECRET_KEY: 'd',
+  })
+})
+
+it.each([
   ['uploads', 'may keep and bill; allow them s3:ListBucketMultipartUploads.'],
   ['abort', 'may keep and bill; allow them s3:AbortMultipartUpload.'],
 ])('warns of keys for which the bucket refuses %s', async (refused, warning) => {
   const s3 = await startFakeS3()
   s3.refusal = (call) => (call === refused ? [403, 'AccessDenied'] : undefined)
-  await run({ backups: s3.config.url, backupAccessKey: 'a', backupSecretKey: 'b' })
+  await run({ backups: s3.config.url, ...keys })
   expect(said).toContain(warning)
 })
 
 it('says that a working bucket is not locked, and leaves nothing in it', async () => {
   const s3 = await startFakeS3()
-  await run({ backups: s3.config.url, backupAccessKey: 'a', backupSecretKey: 'b' })
+  await run({ backups: s3.config.url, ...keys })
   expect(said).toContain('The bucket: not locked, so whoever has its keys can delete the backups')
   expect(said).not.toMatch(/warning: .*bucket/)
   expect(s3.objects.size).toBe(0)

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
-import { AppError, messageOf } from '../../common/errors.ts'
+import { messageOf } from '../../common/errors.ts'
 import { isLive } from '../../integrations/stripe/config.ts'
 import { loadConfig, settingsAtStart } from '../../platform/config.ts'
 import { namesOrNone } from '../../platform/missing-files.ts'
@@ -14,22 +14,19 @@ import { write } from '../../platform/terminal/style.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import { newKey } from '../backup/sealed/keys.ts'
-import { examineBucket, tryStore } from '../backup/store/examine.ts'
-import { backupsAmong } from '../backup/store/names.ts'
-import { openStore, openStoreToRestore } from '../backup/store/open.ts'
 import { plannedCluster } from '../cluster/cluster.ts'
 import { type ClusterConfig, clusterConfig } from '../cluster/config.ts'
 import { formatMachineKey } from '../cluster/config/backup-key.ts'
 import { type ClusterDirectory, openDirectory } from '../cluster/directory.ts'
 import { whyNotFounded, whyNotMounted } from '../cluster/directory/founded.ts'
-import { missingMount } from '../cluster/directory/mounts.ts'
 import { markPublic, readPublicMark } from '../cluster/directory/public-mark.ts'
 import { runningParts } from '../cluster/processes/running.ts'
 import { completeAnswers } from './answers.ts'
 import { fileNames, isTaken, type ServiceFile, serviceFiles, typed } from './files.ts'
 import { howToFinish, howToMove, proveKeyMoved } from './key-proof.ts'
-import type { Answers } from './questions.ts'
-import { settingsOf, settingsText } from './settings.ts'
+import { type Answers, withoutStore } from './questions.ts'
+import { settingsOf, settingsText, type Unasked } from './settings.ts'
+import { makeBackupFolder, prepareStore, UnusableStore } from './store.ts'
 
 export type InitFlags = Answers & {
   readonly basePort: number
@@ -39,8 +36,6 @@ export type InitFlags = Answers & {
 }
 
 type NewFile = { readonly path: string; readonly text: string; readonly isSecret?: boolean }
-
-const bucketWaitMs = 15_000
 
 /**
  * `folder` gets the files. Resolves with the exit code. Throws UsageError, or the error of the file
@@ -62,13 +57,10 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
     stripeApiUrl: process.env.STRIPE_API_URL ?? '',
     isLocalAuthority: flags.localAuthority === true,
   }
-  const answers = await completeAnswers(flags, unasked)
+  const { answers, config, storeWarnings } = await askUntilStoreWorks(flags, unasked, directory)
   const settings = settingsOf(answers, unasked)
-  const config = loadConfig(clusterConfig, { ...settings, DATA_DIR: directory.path })
   const { sellerServers: sellers, buyerServers: buyers, backups, shopName: name } = config
   const service = serviceFiles({ settings, sellers, buyers, folder })
-  if (backups?.store.kind === 'folder') makeBackupFolder(backups.store.path)
-  if (!flags.sharedStore) await refuseUsedStore(config)
   const keyFile = { path: at(fileNames.key), text: keyText, isSecret: true }
   const files = [
     { path: at('.env'), text: settingsText(answers, unasked), isSecret: true },
@@ -79,7 +71,9 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
     markPublic(directory, { name, awaits: backups ? 'backup key' : 'first start' }),
   )
   printWarnings([
-    ...(await warningsAbout(config)),
+    ...storeWarnings,
+    ...backupWarnings(config),
+    ...(config.mail.smtp ? [] : ['Without SMTP_URL, no emails are sent.']),
     ...[folder, unasked.dataDir].flatMap(serviceWarnings),
   ])
   if (backups !== undefined) {
@@ -94,6 +88,34 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
   }
   printOpening(service, config)
   return exitCodes.ok
+}
+
+type Accepted = {
+  readonly answers: Answers
+  readonly config: ClusterConfig
+  readonly storeWarnings: readonly string[]
+}
+
+/** Without a terminal, it throws instead of asking again. */
+async function askUntilStoreWorks(
+  flags: InitFlags,
+  unasked: Unasked,
+  directory: ClusterDirectory,
+): Promise<Accepted> {
+  for (let given: Answers = flags; ;) {
+    const answers = await completeAnswers(given, unasked)
+    const settings = { ...settingsOf(answers, unasked), DATA_DIR: directory.path }
+    const config = loadConfig(clusterConfig, settings)
+    if (config.backups === undefined) return { answers, config, storeWarnings: [] }
+    try {
+      const storeWarnings = await prepareStore(config.backups.store, flags.sharedStore === true)
+      return { answers, config, storeWarnings }
+    } catch (error) {
+      if (!(error instanceof UnusableStore && process.stdin.isTTY)) throw error
+      say(`\n${error.reason}\nCorrect that, and answer again. Your other answers are kept.`)
+      given = withoutStore(answers)
+    }
+  }
 }
 
 /** `./agora init --finish`. Throws like init(). */
@@ -181,68 +203,15 @@ function refuseOtherMarketplaces(directory: ClusterDirectory, folder: string): v
   }
 }
 
-/** The service can write only to a folder that exists when it starts. */
-function makeBackupFolder(path: string): void {
-  const point = missingMount(path)
-  if (point !== undefined) {
-    throw new UsageError(
-      `Nothing was written, because ${path} belongs on the disk that /etc/fstab has for ${point}. Mount it.`,
-    )
-  }
-  try {
-    fs.mkdirSync(path, { recursive: true, mode: 0o700 })
-    fs.accessSync(path, fs.constants.W_OK)
-  } catch (error) {
-    throw new UsageError(
-      `Backups need a folder that you can write to (${messageOf(error)}).\nNothing was written.`,
-    )
-  }
-}
-
-/** After a dead disk, a new marketplace and a second key file are the last thing she needs. */
-async function refuseUsedStore({ backups }: ClusterConfig): Promise<void> {
-  if (backups === undefined) return
-  // backupWarnings() tells of a store that fails, and of keys that lack a right.
-  const options = { signal: AbortSignal.timeout(bucketWaitMs), warn: () => undefined }
-  const store = openStoreToRestore(backups.store, options)
-  if (backupsAmong(await store.list().catch(() => [])).length === 0) return
-  throw new UsageError(`Nothing was written, because ${store.place} has backups of a marketplace.
-  To bring that one back:      ./agora restore --key KEYFILE, as in docs/operating/backup.md
-  To open a new one beside it: add --shared-store, and keep the two key files apart`)
-}
-
-async function warningsAbout(config: ClusterConfig): Promise<string[]> {
-  const warnings = await backupWarnings(config)
-  if (config.mail.smtp === undefined) warnings.push('Without SMTP_URL, no emails are sent.')
-  return warnings
-}
-
-async function backupWarnings({ backups, dataDir }: ClusterConfig): Promise<string[]> {
+function backupWarnings({ backups, dataDir }: ClusterConfig): string[] {
   if (backups === undefined) {
     return ['No backups are made: see docs/operating/backup.md. Until then, keep a copy of .env.']
   }
-  const { store } = backups
-  if (store.kind === 'folder') {
-    const isSameDisk = fs.statSync(store.path).dev === fs.statSync(dataDir).dev
-    const warning = `${store.path} is on the same disk as the data, and would die with it.`
-    return [...(isSameDisk ? [warning] : []), ...serviceWarnings(store.path)]
-  }
-  try {
-    const signal = AbortSignal.timeout(bucketWaitMs)
-    const bucket = openStore(store, signal)
-    // Listing comes first, because some stores create a missing bucket at the first write.
-    await bucket.list()
-    await tryStore(bucket)
-    say('The keys can list, write, read and delete in the bucket of backups.')
-    const findings = await examineBucket(store.bucket, signal)
-    for (const { level, found } of findings) if (level === 'ok') say(`The bucket: ${found}`)
-    return findings.flatMap(({ found, advice }) =>
-      advice ? `The bucket: ${found}; ${advice}.` : [],
-    )
-  } catch (error) {
-    if (!(error instanceof AppError)) throw error
-    return [`${error.message}. Until then, backups fail. The settings are in .env.`]
-  }
+  if (backups.store.kind !== 'folder') return []
+  const { path } = backups.store
+  const isSameDisk = fs.statSync(path).dev === fs.statSync(dataDir).dev
+  const warning = `${path} is on the same disk as the data, and would die with it.`
+  return [...(isSameDisk ? [warning] : []), ...serviceWarnings(path)]
 }
 
 function serviceWarnings(path: string): string[] {

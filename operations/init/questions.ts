@@ -41,6 +41,11 @@ export type Question = {
 export const hasBucket = ({ backups = '' }: Answers): boolean => /^\w+:\/\//.test(backups)
 export const hasStripe = ({ payments }: Answers): boolean => payments === 'stripe'
 
+export function withoutStore(answers: Answers): Answers {
+  const { backups, backupRegion, backupAccessKey, backupSecretKey, ...others } = answers
+  return others
+}
+
 const withBucket = { when: hasBucket, needs: 'a bucket in --backups' }
 const withStripe = { when: hasStripe, needs: '--payments stripe' }
 const withMail = { when: ({ smtpUrl }: Answers) => Boolean(smtpUrl), needs: '--smtp-url' }
