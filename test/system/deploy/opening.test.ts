@@ -62,7 +62,7 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
   let outside: Outside
   let itemId: string
   let keyFile: string
-  /** The purchases that were acknowledged before the last whole backup began. */
+  /** The purchases that the store must have, some of them only in its changes. */
   let backedUp: string[]
   let hasFailed = false
 
@@ -222,6 +222,8 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
     await on(first.host, `cd /srv/agora && ${change} && ${commit}`)
     await type(first, 'git pull -q')
     await hosts.reboot(first.host)
+    // The boot includes the build, which can take minutes on a busy machine.
+    await hosts.on(first.host, 'systemctl is-system-running --wait')
     const isNew = async () =>
       (await outside.curl('https://shop.example/').catch(() => '')).includes('Fine things from')
     await until(isNew, 'the shop has the new headline', seldom)
@@ -236,32 +238,37 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
       const before = bought.length
       await until(() => bought.length >= before + 5, 'people buy', seldom)
     }
-    const stored = async () => (await outside.seaweed.client.listObjects('/', 'agora-'))?.length
+    const stored = async (prefix = 'agora-') =>
+      (await outside.seaweed.client.listObjects('/', prefix))?.length ?? 0
     await until(
       async () => Boolean(await stored()),
       'the service stores a backup by itself',
       seldom,
     )
     await peopleBuy()
-    backedUp = [...bought]
     await type(first, './agora backup --now')
     await peopleBuy()
 
     const whole = await stored()
-    const stalled = outside.stallUpload()
+    const stall = outside.stallBackups()
     const backup = hosts.spawn([
       'ssh',
       `${hosts.addresses[0]}`,
       inFolder(first, './agora backup --now'),
     ])
-    await stalled
+    await until(stall.hasStalled, 'the upload has begun', seldom)
     await peopleBuy()
+    backedUp = [...bought]
+    // The next piece may have been cut before these purchases, but not the one after it.
+    const pieces = (await stored('changes-')) + 2
+    await until(async () => (await stored('changes-')) >= pieces, 'changes follow', seldom)
     await hosts.destroy(first.host)
+    stall.end()
     for (const child of [trade, backup]) child.kill()
     expect(await stored()).toBe(whole)
   })
 
-  it('on a new host, one command brings back the last backup, and the shop sells', async () => {
+  it('on a new host, one command brings back the backup and its changes, and the shop sells', async () => {
     await bootWithClone(second)
     await type(second, 'cat >agora-backup.key', keyFile)
     const access = Object.entries(outside.bucket).map(([name, value]) => `${name}=${value}\n`)

@@ -23,7 +23,7 @@ export class Outside {
   stripe!: StandIn
   readonly #hosts: Hosts
   readonly #relays: Server[] = []
-  /** Set while the next upload of a part is to stall. */
+  /** Set while the uploads of backups stall. */
   #onStall: (() => void) | undefined
 
   constructor(hosts: Hosts) {
@@ -60,11 +60,16 @@ export class Outside {
     return `http://127.0.0.1:${ports.stripe}`
   }
 
-  /** Resolves when the next upload has begun to send a part, of which nothing more gets through. */
-  stallUpload(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#onStall = resolve
-    })
+  /** From now on, the upload of a backup begins but never ends. Changes still get through. */
+  stallBackups(): { hasStalled(): boolean; end(): void } {
+    let hasStalled = false
+    this.#onStall = () => {
+      hasStalled = true
+    }
+    const end = (): void => {
+      this.#onStall = undefined
+    }
+    return { hasStalled: () => hasStalled, end }
   }
 
   /** From now on, the host names lead there, and people trust this certificate. */
@@ -117,11 +122,10 @@ export class Outside {
     near.on('data', (bytes: Buffer) => {
       if (isStalled) return
       isStalled =
-        this.#onStall !== undefined && /^PUT \S+partNumber=/.test(bytes.toString('latin1'))
+        this.#onStall !== undefined && /^PUT \S+\/agora-\S+\.age/.test(bytes.toString('latin1'))
       if (!isStalled) return void far.write(bytes)
       far.write(bytes.subarray(0, -1))
       this.#onStall?.()
-      this.#onStall = undefined
     })
     near.on('close', () => far.destroy())
     pipeline(far, near, () => {})
