@@ -6,7 +6,6 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
-import { unsealPiece } from '../../../operations/backup/changes/piece.ts'
 import { createKeyFile, type OperatorKey } from '../../../operations/backup/sealed/keys.ts'
 import { openFolderStore } from '../../../operations/backup/store/folder.ts'
 import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
@@ -20,6 +19,7 @@ import { eventually, until } from '../../../platform/until.ts'
 import type { SellerClient } from '../../../seller/api.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { Machine } from './machines.ts'
+import { lastPiece, storedUpTo } from './stored.ts'
 
 const root = folderForAll()
 const folder = join(root, 'backups')
@@ -56,22 +56,7 @@ async function order(username: string, known?: BuyerClient): Promise<Ordered> {
   return { buyer, purchaseId, orderId: placed?.id ?? 0 }
 }
 
-const lastPiece = async (): Promise<string> => (await store.list('changes-')).at(-1)?.name ?? ''
-
-/** Resolves with a time up to which the store has all that has happened so far. */
-async function stored(): Promise<string> {
-  const askedAtMs = Date.now()
-  // Without a change, no further cut might be taken.
-  await newBuyer(report)
-  let atMs = 0
-  await eventually(async () => {
-    const name = await lastPiece()
-    const { cuts } = await unsealPiece({ name, chunks: store.read(name) }, key, join(root, 'piece'))
-    atMs = cuts.at(-1)?.atMs ?? 0
-    expect(atMs).toBeGreaterThan(askedAtMs)
-  })
-  return new Date(atMs).toISOString()
-}
+const stored = (): Promise<string> => storedUpTo(store, key, report)
 
 const json = async (...words: string[]) =>
   JSON.parse((await machine.succeed([...words, '--json'])).out)
@@ -149,7 +134,7 @@ describe('./agora restore --until', { ...needs(linux), timeout: 600_000 }, () =>
   })
 
   it('names a damaged piece, with a command that restores what is sound', async () => {
-    const name = await lastPiece()
+    const name = await lastPiece(store)
     const bytes = readFileSync(join(folder, name))
     writeFileSync(join(folder, name), bytes.subarray(0, -20))
     const words = [...restore, '--rehearse']
