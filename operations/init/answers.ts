@@ -7,8 +7,15 @@ import { questionContext } from '../../platform/terminal/questions.ts'
 const topics = Object.keys(questions) as Topic[]
 const flagOf = (topic: Topic): string => questions[topic].flag.replace(/ .*/, '')
 
-/** Asks for what is missing, if there is a terminal. Throws UsageError with all problems. */
-export async function completeAnswers(given: Answers, unasked: Unasked): Promise<Answers> {
+/**
+ * Asks for what is missing, if there is a terminal, and suggests what was answered `before`. Throws
+ * UsageError with all problems.
+ */
+export async function completeAnswers(
+  given: Answers,
+  unasked: Unasked,
+  before: Answers = {},
+): Promise<Answers> {
   let answers: Answers = {}
   const problems: string[] = []
   for (const topic of topics) {
@@ -26,7 +33,7 @@ export async function completeAnswers(given: Answers, unasked: Unasked): Promise
       }
       continue
     }
-    const usual = question.usual?.(answers) ?? ''
+    const usual = before[topic] ?? question.usual?.(answers) ?? ''
     const mayAsk = process.stdin.isTTY && problems.length === 0
     const text = given[topic] ?? (mayAsk ? await ask(question, usual, problemWith) : usual)
     const problem = problemWith(text)

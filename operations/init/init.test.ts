@@ -133,7 +133,7 @@ it('refuses a bucket that does not exist, and writes nothing', async () => {
   const store = createServer((_, response) => response.writeHead(404).end())
   const backups = `http://127.0.0.1:${await listenLocally(store)}/missing`
   await expect(run({ backups, ...keys }).finally(() => store.close())).rejects.toThrow(
-    `the bucket ${backups} does not exist`,
+    `the bucket ${backups} does not exist; create it, or correct the URL`,
   )
   expect(fs.readdirSync(folder)).toEqual([])
 })
@@ -171,7 +171,7 @@ it('asks at a terminal for the store again, and keeps the other answers', async 
     'Your commission': '5',
     'Mail server': '',
     'Bucket URL': working.config.url,
-    Region: 'there',
+    Region: '',
     'Access key': 'c',
     'Secret key': 'd',
   })) {
@@ -185,7 +185,7 @@ it('asks at a terminal for the store again, and keeps the other answers', async 
   expect(readValues(at('.env'))).toMatchObject({
     COMMISSION_PERCENT: '5',
     BACKUP_S3_URL: working.config.url,
-    BACKUP_S3_REGION: 'there',
+    BACKUP_S3_REGION: 'here',
     BACKUP_S3_SECRET_KEY: 'd',
   })
 })
@@ -223,6 +223,11 @@ it.each<[Partial<InitFlags>, string]>([
   [{ smtpUrl: 'smtp://mail.example', operatorEmail: 'ann' }, '--operator-email: expected an'],
   [{ operatorEmail: 'ann@example.com' }, '--operator-email needs --smtp-url'],
   [{ backups: 's3://mine' }, '--backups: expected a URL that begins with https://'],
+  [{ backups: 's3.example/mine' }, '--backups: expected a URL that begins with https://, or the'],
+  [
+    { backups: 'localhost:9000/mine' },
+    '--backups: expected a URL that begins with https://, or the',
+  ],
   [{ backups: 'http://127.0.0.1/mine' }, '--backup-secret-key is missing'],
   [{ backups: '/dev/null/backups' }, 'Backups need a folder that you can write to'],
   [{ basePort: 65_000 }, 'With these answers and flags'],

@@ -57,7 +57,7 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
     stripeApiUrl: process.env.STRIPE_API_URL ?? '',
     isLocalAuthority: flags.localAuthority === true,
   }
-  const { answers, config, storeWarnings } = await askUntilStoreWorks(flags, unasked, directory)
+  const { answers, config, storeWarnings } = await askUntilStoreWorks(flags, unasked)
   const settings = settingsOf(answers, unasked)
   const { sellerServers: sellers, buyerServers: buyers, backups, shopName: name } = config
   const service = serviceFiles({ settings, sellers, buyers, folder })
@@ -72,7 +72,7 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
   )
   printWarnings([
     ...storeWarnings,
-    ...backupWarnings(config),
+    ...backupWarnings(config, directory),
     ...(config.mail.smtp ? [] : ['Without SMTP_URL, no emails are sent.']),
     ...[folder, unasked.dataDir].flatMap(serviceWarnings),
   ])
@@ -96,25 +96,22 @@ type Accepted = {
   readonly storeWarnings: readonly string[]
 }
 
-/** Without a terminal, it throws instead of asking again. */
+/** Without a terminal, it throws instead of asking again. `before` has the answers that have failed. */
 async function askUntilStoreWorks(
   flags: InitFlags,
   unasked: Unasked,
-  directory: ClusterDirectory,
+  before?: Answers,
 ): Promise<Accepted> {
-  for (let given: Answers = flags; ;) {
-    const answers = await completeAnswers(given, unasked)
-    const settings = { ...settingsOf(answers, unasked), DATA_DIR: directory.path }
-    const config = loadConfig(clusterConfig, settings)
-    if (config.backups === undefined) return { answers, config, storeWarnings: [] }
-    try {
-      const storeWarnings = await prepareStore(config.backups.store, flags.sharedStore === true)
-      return { answers, config, storeWarnings }
-    } catch (error) {
-      if (!(error instanceof UnusableStore && process.stdin.isTTY)) throw error
-      say(`\n${error.reason}\nCorrect that, and answer again. Your other answers are kept.`)
-      given = withoutStore(answers)
-    }
+  const answers = await completeAnswers(before ? withoutStore(before) : flags, unasked, before)
+  const config = loadConfig(clusterConfig, settingsOf(answers, unasked))
+  if (config.backups === undefined) return { answers, config, storeWarnings: [] }
+  try {
+    const storeWarnings = await prepareStore(config.backups.store, flags.sharedStore === true)
+    return { answers, config, storeWarnings }
+  } catch (error) {
+    if (!(error instanceof UnusableStore && process.stdin.isTTY)) throw error
+    say(`\n${error.reason}\nCorrect that, and answer again. Your other answers are kept.`)
+    return await askUntilStoreWorks(flags, unasked, answers)
   }
 }
 
@@ -203,13 +200,13 @@ function refuseOtherMarketplaces(directory: ClusterDirectory, folder: string): v
   }
 }
 
-function backupWarnings({ backups, dataDir }: ClusterConfig): string[] {
+function backupWarnings({ backups }: ClusterConfig, directory: ClusterDirectory): string[] {
   if (backups === undefined) {
     return ['No backups are made: see docs/operating/backup.md. Until then, keep a copy of .env.']
   }
   if (backups.store.kind !== 'folder') return []
   const { path } = backups.store
-  const isSameDisk = fs.statSync(path).dev === fs.statSync(dataDir).dev
+  const isSameDisk = fs.statSync(path).dev === fs.statSync(directory.path).dev
   const warning = `${path} is on the same disk as the data, and would die with it.`
   return [...(isSameDisk ? [warning] : []), ...serviceWarnings(path)]
 }

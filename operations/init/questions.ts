@@ -152,6 +152,11 @@ export const questions: Readonly<Record<Topic, Question>> = {
     help: 'the URL of an S3 bucket, or a folder on another disk',
     prompt: 'Bucket URL or folder for backups (or nothing):',
     variables: ['BACKUP_S3_URL', 'BACKUP_DIR'],
+    // Otherwise s3.example/mine would become a folder on the disk of the data.
+    check: (answer) =>
+      /^[\w-]+[.:]/.test(answer) && !hasBucket({ backups: answer })
+        ? 'a URL that begins with https://, or the full path of a folder'
+        : undefined,
   },
   backupRegion: {
     flag: '--backup-region <region>',

@@ -22,20 +22,41 @@ export class UnusableStore extends UsageError {
   }
 }
 
-const bucketWaitMs = 15_000
+const storeWaitMs = 15_000
 
 /**
  * Resolves with warnings about a store that works. Throws UnusableStore, or UsageError if it has
  * backups and is not meant to be shared.
  */
-export async function prepareStore(store: StoreConfig, isShared: boolean): Promise<string[]> {
-  if (store.kind === 'folder') makeBackupFolder(store.path)
-  // This comes first, because keys that can only read are enough for a restore.
-  if (!isShared) await refuseUsedStore(store)
-  if (store.kind === 'folder') return []
-  await tryBucket(store)
+export async function prepareStore(config: StoreConfig, isShared: boolean): Promise<string[]> {
+  if (config.kind === 'folder') makeBackupFolder(config.path)
+  try {
+    // Listing comes first: some stores create a missing bucket at the first write, and keys that
+    // can only read are enough for a restore. bucketWarnings() names a missing right for versions.
+    const options = { signal: AbortSignal.timeout(storeWaitMs), warn: () => undefined }
+    const store = openStoreToRestore(config, options)
+    if (backupsAmong(await store.list()).length > 0 && !isShared) throw usedStore(store.place)
+    await tryStore(openStore(config, AbortSignal.timeout(storeWaitMs)))
+  } catch (error) {
+    throw error instanceof AppError ? new UnusableStore(`${inOwnWords(error.message)}.`) : error
+  }
+  if (config.kind === 'folder') return []
   say('The keys can list, write, read and delete in the bucket of backups.')
-  return await bucketWarnings(store.bucket)
+  return await bucketWarnings(config.bucket)
+}
+
+/** There is no .env yet, so a message must name the answers instead of their variables. */
+function inOwnWords(message: string): string {
+  return message.replace(/BACKUP_S3_(\w+)/g, (_, name: string) =>
+    name === 'URL' ? 'the URL' : `the ${name.toLowerCase().replace('_', ' ')}`,
+  )
+}
+
+/** Somebody whose disk has died may run `init` where a restore is meant. */
+function usedStore(place: string): UsageError {
+  return new UsageError(`Nothing was written, because ${place} has backups of a marketplace.
+  To bring that one back:      ./agora restore --key KEYFILE, as in docs/operating/backup.md
+  To open a new one beside it: add --shared-store, and keep the two key files apart`)
 }
 
 /** The service can write only to a folder that exists when it starts. Throws UnusableStore. */
@@ -54,31 +75,9 @@ export function makeBackupFolder(path: string): void {
   }
 }
 
-/** After a dead disk, a new marketplace and a second key file are the last thing she needs. */
-async function refuseUsedStore(config: StoreConfig): Promise<void> {
-  // The later steps tell of a store that fails, and of keys that lack a right.
-  const options = { signal: AbortSignal.timeout(bucketWaitMs), warn: () => undefined }
-  const store = openStoreToRestore(config, options)
-  if (backupsAmong(await store.list().catch(() => [])).length === 0) return
-  throw new UsageError(`Nothing was written, because ${store.place} has backups of a marketplace.
-  To bring that one back:      ./agora restore --key KEYFILE, as in docs/operating/backup.md
-  To open a new one beside it: add --shared-store, and keep the two key files apart`)
-}
-
-async function tryBucket(config: StoreConfig): Promise<void> {
-  const bucket = openStore(config, AbortSignal.timeout(bucketWaitMs))
-  try {
-    // Listing comes first, because some stores create a missing bucket at the first write.
-    await bucket.list()
-    await tryStore(bucket)
-  } catch (error) {
-    throw error instanceof AppError ? new UnusableStore(`${error.message}.`) : error
-  }
-}
-
 async function bucketWarnings(bucket: BucketConfig): Promise<string[]> {
   try {
-    const findings = await examineBucket(bucket, AbortSignal.timeout(bucketWaitMs))
+    const findings = await examineBucket(bucket, AbortSignal.timeout(storeWaitMs))
     for (const { level, found } of findings) if (level === 'ok') say(`The bucket: ${found}`)
     return findings.flatMap(({ found, advice }) =>
       advice ? `The bucket: ${found}; ${advice}.` : [],
