@@ -176,12 +176,15 @@ it(
     await succeed('block', 'products', 'createItem')
     expect(await succeed('refuse', 'products', position, '--accept-loss')).not.toContain('block')
     await expect(putUpAt('products-1', poison)).rejects.toMatchObject(blocked)
+    // After a long halt, the server fails all writes at once until it has seen the outage end.
+    await eventually(async () => {
+      await seller.changePrice(item.id, { ...lamp.price, amount: 7 })
+    })
     await expect(seller.createItem({ ...lamp, name: poison })).rejects.toMatchObject({
       code: 'REQUEST_REFUSED',
       body: { retryable: false },
     })
     expect((await putUpAt('products-1', 'Lantern', 'earlier')).item).toEqual(earlier.item)
-    await seller.changePrice(item.id, { ...lamp.price, amount: 7 })
     expect(await statusOf(cluster)).toContain('./agora unblock products createItem')
   },
   timeoutMs,
