@@ -9,9 +9,10 @@ import { unitsIn } from '../../common/money.ts'
 import { parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { putOrder } from '../fulfilment/changes.ts'
 import { items, type Units } from '../items/tables.ts'
-import { atMost, minus } from '../items/units.ts'
+import { atMost, minus, plus, unitsBy } from '../items/units.ts'
 import type { Repaid } from '../orders/money/messages.ts'
 import { postageLeft } from '../orders/money/rules.ts'
 import { rulesOf } from '../orders/money/versions.ts'
@@ -22,6 +23,7 @@ import { type TradeLine, type TradeParcel, type TradeRow, trades } from '../trad
 import { buyingKey, deliveredOf, postageOwed, putTrade, tradeAt } from '../trades/trades.ts'
 
 const REFUND_PREFIX = 'trade-'
+const catchesUpSinceVersion = 27
 
 const repaidOf = ({ cancelled, repaid = 0 }: TradeLine): number => Math.max(cancelled, repaid)
 const serialOf = ({ copyId = '' }: TradeLine): number => parseItemId(copyId)?.serial ?? 0
@@ -135,6 +137,24 @@ export async function refundInTrade(
   const postageOf = postage > 0 ? [senderOfOrder(copy)] : []
   await countInTrades({ refundId: '', purchaseId, lines, postageOf }, tables)
   return undefined
+}
+
+/**
+ * Raises the counts of a trade to what the copy of its order has repaid. After a restore, the copy
+ * learns of a paid refund from the payment service, and the trade learns of it from the owner. Without
+ * this, the owner's word would make the same refund due again.
+ */
+export async function catchUpTrade(copy: SellerOrderRow, tables: TableSession): Promise<void> {
+  const { origin, purchase_id: purchaseId } = copy
+  if (!origin || !(await isGroupAt(catchesUpSinceVersion, tables))) return
+  const trade = await tables.get(trades, buyingKey(origin.partner, purchaseId))
+  if (trade === undefined) return
+  const due = copy.refunds.flatMap(({ kind, lines }) => (kind === 'reversal' ? [] : lines))
+  const refunded = unitsBy(copy.lines, (line) => line.refunded)
+  const counted = trade.lines.map((line) => ({ serial: serialOf(line), quantity: repaidOf(line) }))
+  const lines = minus(plus(refunded, due), counted)
+  const postageOf = copy.postage > 0 && copy.postage_state === 'refunded' ? [origin.sender] : []
+  await countInTrades({ refundId: '', purchaseId, lines, postageOf }, tables)
 }
 
 /** Unless an owner has caused the refund, the owners must hear of it. */

@@ -33,7 +33,7 @@ import { counting, openOf, senderOfOrder } from '../../orders/units.ts'
 import { countInSale, restock, salesOfPurchase } from '../../sales/restock.ts'
 import { refunds, type SaleRow } from '../../sales/tables.ts'
 import { RefundedParts } from '../../stores/refunded.ts'
-import { countInTrades } from '../trades.ts'
+import { catchUpTrade, countInTrades } from '../trades.ts'
 import { rebateByLine, withLostRebate } from './amounts.ts'
 import { hasCountedLateWin, withLostSetOff } from './disputes.ts'
 import { catchingUp, following, followingRefunds } from './units.ts'
@@ -58,6 +58,8 @@ export async function countUnexpected(
   const orders = await countUnits(repaid, { sold, isRestocked: repaid.restock }, tables)
   const moved = orders.flatMap((one) => one.moved)
   if (repaid.tellsPartners) await countInTrades({ ...repaid, lines: minus(lines, moved) }, tables)
+  if (parseOrderRefundId(refundId))
+    for (const { order } of orders) await catchUpTrade(order, tables)
   tables.put(refunds, { refund_id: refundId })
   return succeed({})
 }
