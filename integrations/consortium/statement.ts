@@ -70,13 +70,14 @@ async function readList(readPage: (cursor: string) => Promise<StatementPage>, si
 
 const otherSide = { buying: 'selling', selling: 'buying' } as const
 
-/** If the partner does not answer, the statement has only our side. */
-export async function compareStatements(
+type Wanted = { readonly partner: string; readonly month: string }
+
+/** Both have the sides as we see them. `theirs` is an error if the partner does not answer. */
+async function readLists(
   home: Home,
   link: Link | undefined,
-  { partner, month }: { readonly partner: string; readonly month: string },
-): Promise<Statement> {
-  const { currency, currencyDecimals } = home
+  { partner, month }: Wanted,
+): Promise<{ readonly ours: List; readonly theirs: List | AppError }> {
   const theirPage = async (cursor: string): Promise<StatementPage> => {
     if (link === undefined)
       throw new AppError('UNAVAILABLE', { message: 'it is no longer a partner' })
@@ -95,6 +96,31 @@ export async function compareStatements(
     ({ list }) => list,
     (error) => (error instanceof AppError ? error : Promise.reject(error)),
   )
+  return { ours, theirs }
+}
+
+/** What the partner has bought from us by its list, and ours does not have so. Throws AppError. */
+export async function unlistedSales(
+  home: Home,
+  link: Link,
+  month: string,
+): Promise<StatementEntry[]> {
+  const { ours, theirs } = await readLists(home, link, { partner: link.partner.name, month })
+  if (theirs instanceof AppError) throw theirs
+  return [...theirs].flatMap(([key, entry]) => {
+    const isSold = entry.side === 'selling' && !entry.isOpen
+    return isSold && termsOf(entry, home) !== termsOf(ours.get(key), home) ? entry : []
+  })
+}
+
+/** If the partner does not answer, the statement has only our side. */
+export async function compareStatements(
+  home: Home,
+  link: Link | undefined,
+  { partner, month }: Wanted,
+): Promise<Statement> {
+  const { currency, currencyDecimals } = home
+  const { ours, theirs } = await readLists(home, link, { partner, month })
   const purchases = [...ours.values()].map((entry) => {
     return { purchaseId: entry.purchaseId, side: entry.side, ours: textOf(entry, home) }
   })

@@ -17,7 +17,9 @@ const stripeAdvice =
   'STRIPE_MARKETPLACE may not be those with which it was paid.'
 const lateWinAdvice =
   'If a lost dispute was won after all, a buyer server corrects the order within 15 minutes.'
-const partnerAdvice = 'Agree on it with the partner: ./agora consortium statement'
+const partnerAdvice =
+  'Agree on it with the partner: ./agora consortium statement. For a trade that a restore has lost, ' +
+  'see docs/operating/after-a-restore.md.'
 
 const isOfPartner = (kind: Difference['kind']): boolean =>
   kind === 'trade' || kind === 'partner-statement'

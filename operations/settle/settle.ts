@@ -35,6 +35,7 @@ import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
 import { giveBack } from './give-back.ts'
 import { recordLost } from './lost-payments.ts'
 import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
+import { takePartnersSales } from './partners-sales.ts'
 import { isPortalOrder, settlePortalOrder } from './portal-order.ts'
 import { settlePurchase } from './purchase.ts'
 import { formatSettled, type Named, type SettleReport } from './report.ts'
@@ -188,6 +189,7 @@ async function settleAll(
     const [id, steps] = [waiting.lost.purchaseId, await countLostUnits(waiting, taking)]
     if (steps.length > 0) done.set(id, [...(done.get(id) ?? []), ...steps])
   }
+  const ofPartners = await takePartnersSales(cluster, parts.steps)
   const voided = await decideToVoid(unwanted, call)
   for (const id of sources.stripe?.withUnrecorded ?? []) {
     const [{ books } = {}] = await purchases(sources).look([id])
@@ -202,12 +204,12 @@ async function settleAll(
   for (const [subject, differences] of disputed) named.push(await name(subject, differences, parts))
   const open = new Set(after.differences.map(({ subject }) => subject))
   return {
-    settled: [...done].map(([purchaseId, steps]) => ({ purchaseId, steps })),
+    settled: [...done, ...ofPartners.done].map(([purchaseId, steps]) => ({ purchaseId, steps })),
     named,
     lostPayments: after.lostPayments,
     open: [...open].filter((subject) => !disputed.has(subject)),
     lostSellers,
-    skipped: after.skipped,
+    skipped: [...after.skipped, ...ofPartners.skipped],
   }
 }
 

@@ -69,7 +69,9 @@ const line = z.object({
   quantity: fromOne,
   price: money,
   hasOrder: z.boolean().meta({ description: 'The sale is not lost, so the seller has its money.' }),
-  onSale: fromZero.nullable().meta({ description: 'Units for sale now. Null: the item is gone.' }),
+  onSale: fromZero
+    .nullable()
+    .meta({ description: 'Units for sale now. Null: the item is gone, or a partner’s.' }),
 })
 
 export const lostPayment = z

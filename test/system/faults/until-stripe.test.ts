@@ -83,6 +83,8 @@ it('moves no money at Stripe, and books or lists all that has moved', needs(linu
   await own.up([], payingAt(stripe))
   expect(await waiting.buyer.getPurchase(waiting.id)).toMatchObject({ state: 'completed' })
   expect((await refunded.buyer.getPurchase(refunded.id)).lines).toMatchObject([{ refunded: 1 }])
+  // Of nine, one is refunded without restocking, one is sold, and one waits for its decision.
+  expect((await seller.getItem(itemId)).item.quantity).toBe(6)
   const lines = [{ itemId, quantity: 1 }]
   expect((await json('lost-payments')).items).toMatchObject([
     { id: late.id, amount: usd(1_000), lines },

@@ -1,7 +1,12 @@
 /** The lost payments that wait for the operator, each with what its provider knows now. */
 import { AppError, isRetryable } from '../../../../common/errors.ts'
 import { HOUSE_SELLER } from '../../../../common/ids.ts'
-import { creditedIn, isWaitingState, type SoldLine } from '../../../../common/lost-payments.ts'
+import {
+  creditedIn,
+  type Goods,
+  isWaitingState,
+  type SoldLine,
+} from '../../../../common/lost-payments.ts'
 import { sumOfPostage } from '../../../../common/orders/shipping.ts'
 import { hasLiveKey } from '../../../../integrations/stripe/config.ts'
 import type { PageBody } from '../../../../roles/api/bodies.ts'
@@ -132,7 +137,7 @@ async function bodyOf(call: OfficeCall, seen: Seen): Promise<LostPaymentBody> {
     toCredit: money(plan.toCredit),
     shares: shares ?? null,
     url: checkoutId === '' ? null : dashboardUrl(modeOf(lost), details.id),
-    advice: adviceOn(lost),
+    advice: [adviceOn(lost, goods), ...adviceOnPartners(lost, goods)].filter(Boolean).join(' '),
     missing: failure === undefined ? [] : [`The provider's details are missing. ${failure}`],
   }
 }
@@ -166,13 +171,26 @@ async function linesOf(call: OfficeCall, sold: readonly Line[], { booked }: Lost
       quantity,
       price: moneyAt(call)(price),
       hasOrder: booked.lines.some((line) => line.itemId === itemId),
-      onSale: item?.quantity ?? null,
+      onSale: sellerId === null ? null : (item?.quantity ?? null),
     }
   })
   return { lines, nameOf }
 }
 
-function adviceOn({ kind, state, booked }: LostPayment): string {
+const partnersIn = ({ lines }: Goods): string[] => [
+  ...new Set(lines.flatMap(({ sender }) => sender.split('/').slice(0, -1))),
+]
+
+/** A partner has not lost its order, and no decision here reaches it. */
+function adviceOnPartners({ kind, state }: LostPayment, goods: Goods): string[] {
+  if (kind !== 'payment' || state !== 'open') return []
+  return partnersIn(goods).map(
+    (name) =>
+      `${name} still has its order, and bills you for it. Keep the money if it delivers. Before you refund, ask it to cancel.`,
+  )
+}
+
+function adviceOn({ kind, state, booked }: LostPayment, { lines }: Goods): string {
   if (state === 'refunding') return 'Its refund was interrupted. Repeat it.'
   if (state === 'keeping') return 'Keeping it was interrupted. Repeat that.'
   switch (kind) {
@@ -184,6 +202,8 @@ function adviceOn({ kind, state, booked }: LostPayment): string {
     case 'second_payment':
       return 'The buyer has paid twice for this purchase. Refund it, unless the goods were delivered twice.'
     case 'payment':
+      if (lines.length > 0 && lines.every(({ sender }) => sellerIdIn(sender) === undefined))
+        return ''
       return booked.lines.length > 0
         ? 'The seller has the order, but not the address. Keep the money if the goods have left. Otherwise refund it.'
         : 'No seller has this order now. Keep the money if the seller has delivered, or agrees to. Otherwise refund it.'

@@ -25,7 +25,7 @@ type Known = {
 }
 
 export type Plan = {
-  /** What no seller has yet. Shares must add up to it. */
+  /** What no seller has yet, without what is known to be a partner's. Shares must add up to it. */
   readonly toCredit: number
   /** Undefined: only the operator can tell. */
   readonly shares: readonly Share[] | undefined
@@ -54,8 +54,8 @@ function unbookedOf({ lines, postage }: Goods, booked: Goods): Goods {
 }
 
 export function planOf({ amountLeft, booked, goods = noGoods }: Known): Plan {
-  const toCredit = Math.max(0, amountLeft - costOf(booked))
-  if (toCredit === 0) return nothingToCredit
+  const left = Math.max(0, amountLeft - costOf(booked))
+  if (left === 0) return nothingToCredit
   const unbooked = unbookedOf(goods, booked)
   const shares = [...groupBy(unbooked.lines, ({ sender }) => sender)].flatMap(([sender, lines]) => {
     const postage = unbooked.postage.filter((one) => one.sender === sender)
@@ -63,9 +63,10 @@ export function planOf({ amountLeft, booked, goods = noGoods }: Known): Plan {
     if (sellerId === undefined) return []
     return { sellerId, amount: costOf({ lines, postage }), shipping: sumOfPostage(postage) }
   })
-  // Otherwise a part is a partner's, or was refunded, and nobody knows which.
-  const isWhole = sumOfShares(shares) === toCredit && costOf(unbooked) === toCredit
-  return { toCredit, shares: isWhole ? shares : undefined, unbooked }
+  // The goods are not known, or a part was refunded and nobody knows which.
+  if (costOf(unbooked) !== left) return { toCredit: left, shares: undefined, unbooked }
+  // The marketplace keeps the price of a partner's goods, because it owes that to the partner.
+  return { toCredit: sumOfShares(shares), shares, unbooked }
 }
 
 const amountsOf = ({ amount, shipping }: Share) => ({ goods: amount - shipping, postage: shipping })

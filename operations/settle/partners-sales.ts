@@ -1,0 +1,85 @@
+/**
+ * Takes the units off sale that partners' buyers have paid for in the time that a restore has lost.
+ * A partner outlives the disk, as Stripe does, so its statement still has these purchases.
+ */
+import { AppError } from '../../common/errors.ts'
+import { groupOfItem } from '../../common/product-groups.ts'
+import { DAY_MS } from '../../common/time.ts'
+import { monthOf, reservationIdOf } from '../../common/trades.ts'
+import { deadlineOf, type Home, Link } from '../../integrations/consortium/link.ts'
+import type { StatementEntry } from '../../integrations/consortium/messages.ts'
+import { unlistedSales } from '../../integrations/consortium/statement.ts'
+import { takenText } from '../../office/work/money/lost/stock.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { withHome } from '../cluster/consortium/home.ts'
+import { isRehearsal } from '../cluster/directory/rehearsal.ts'
+import { newWrite, withDeadline } from '../cluster/office/calls.ts'
+import { type Steps, unlessRefused } from './steps.ts'
+
+type Taken = {
+  /** What was done, by the id that the audit has for the purchase. */
+  readonly done: Map<string, string[]>
+  /** A sentence for each partner that could not be asked. */
+  readonly skipped: string[]
+}
+
+/** It reads the statements of the last 28 days or more. A repeat does nothing. Throws AppError. */
+export function takePartnersSales(cluster: Cluster, steps: Steps): Promise<Taken> {
+  return withHome(cluster, async (home) => {
+    const taken: Taken = { done: new Map(), skipped: [] }
+    // Reading a statement changes nothing at the partner, so the pause of a restore allows it.
+    const paused = isRehearsal(cluster.directory) ? [] : (home.paused ?? [])
+    for (const partner of [...home.partners, ...paused]) {
+      const { name } = partner
+      const sales = await recentUnlistedSales(home, new Link(home, partner))
+      if (sales instanceof AppError) {
+        taken.skipped.push(
+          `Units that buyers at ${name} have paid for may be on sale again, because ${sales.message}. When it is back: ./agora settle`,
+        )
+        continue
+      }
+      for (const sale of sales) {
+        const done = await takeOffSale(sale, { home, steps, partner: name })
+        if (done.length > 0) taken.done.set(reservationIdOf(name, sale.purchaseId), done)
+      }
+    }
+    return taken
+  })
+}
+
+async function recentUnlistedSales(home: Home, link: Link): Promise<StatementEntry[] | AppError> {
+  const nowMs = home.clock.nowMs()
+  const sales: StatementEntry[] = []
+  try {
+    for (const month of new Set([nowMs - 28 * DAY_MS, nowMs].map(monthOf))) {
+      sales.push(...(await unlistedSales(home, link, month)))
+    }
+    return sales
+  } catch (error) {
+    if (error instanceof AppError) return error
+    throw error
+  }
+}
+
+async function takeOffSale(
+  { purchaseId, lines: all, test }: StatementEntry,
+  {
+    home,
+    steps,
+    partner,
+  }: { readonly home: Home; readonly steps: Steps; readonly partner: string },
+): Promise<string[]> {
+  const done: string[] = []
+  for (const [place, group] of steps.products.entries()) {
+    const lines = all.filter(({ itemId }) => groupOfItem(itemId) === place + 1)
+    if (lines.length === 0) continue
+    // A group that knows the trade still holds or has sold its units, or has told that it will not.
+    const key = { partner, side: 'selling', purchase_id: purchaseId } as const
+    if (await home.books[place]?.read('getTrade', key, deadlineOf(home))) continue
+    const sale = { purchaseId, lines, mode: test ? 'test' : 'live', restock: false }
+    const counting = group.countLostUnits({ context: newWrite(), ...sale }, withDeadline())
+    const { moved = [] } = (await unlessRefused(counting)) ?? {}
+    done.push(...moved.map((units) => takenText(units, lines)))
+  }
+  return done
+}
