@@ -34,7 +34,7 @@ export async function fillAndAudit(
   options: RestoreOptions & PictureSource & Rewinding,
 ): Promise<Outcome> {
   const { contents, wasInterrupted } = await fillAll(cluster, path, options)
-  if (wasInterrupted || (await needsSettling(cluster, contents, options))) {
+  if (wasInterrupted || needsSettling(cluster, contents, options)) {
     await settle(cluster, options).catch((error: unknown) => {
       // Its advice to run `./agora settle` does not hold here.
       throw error instanceof AppError ? error.cause : error

@@ -12,7 +12,6 @@ import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
-import { hasPartners } from '../cluster/consortium/home.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { areOfOneMarketplace, endWaiting, takeLedger } from '../settle/binding.ts'
 import { nothingSettled } from '../settle/report.ts'
@@ -87,7 +86,7 @@ export async function restore(
     say(aboutPayouts)
     say(aboutVariables)
   }
-  const mustSettle = wasInterrupted || (await needsSettling(cluster, contents, options))
+  const mustSettle = wasInterrupted || needsSettling(cluster, contents, options)
   if (wasRestored && !mustSettle) {
     throw new UsageError(
       'This backup was restored here already, and nothing was changed. To undo what has happened ' +
@@ -106,14 +105,12 @@ export async function endRestore(cluster: Cluster, options: RestoreOptions): Pro
   if (options.json) printResult(options, nothingSettled, '')
 }
 
-/** Call it once the groups are filled. Partners are never restored, so they may know later trades. */
-export async function needsSettling(
+export function needsSettling(
   cluster: Cluster,
   contents: Contents,
   options: RestoreOptions,
-): Promise<boolean> {
-  if (mayDisagree(cluster, contents.header, options) || maySplitOrders(contents)) return true
-  return await hasPartners(cluster)
+): boolean {
+  return mayDisagree(cluster, contents.header, options) || maySplitOrders(contents)
 }
 
 /** Stripe is never restored, so it is like a ledger that is kept. */

@@ -121,10 +121,13 @@ function KeepDialog({ lost, onClose }: Props & Closing) {
 
 function effectOfKeeping({ state, toCredit, lines }: LostPaymentBody): string {
   if (state === 'keeping') return 'This finishes what was decided before.'
-  if (toCredit.amount === 0) return 'No balance and no stock changes.'
+  const forPartners = lines.some(({ sellerId }) => sellerId === null)
+    ? " You keep the price of the partner's goods, because the partner will bill you."
+    : ''
+  if (toCredit.amount === 0) return `No balance and no stock changes.${forPartners}`
   const stock =
     lines.length > 0 ? 'The units count as sold.' : 'Ask the sellers to correct their stock.'
-  return `The sellers get it, less commission. ${stock} They get no order, so tell them what to deliver.`
+  return `The sellers get their shares, less commission. ${stock} They get no order, so tell them what to deliver.${forPartners}`
 }
 
 const payeeOf = ({ sellerId, seller }: NonNullable<LostPaymentBody['shares']>[number]): string =>

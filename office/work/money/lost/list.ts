@@ -186,7 +186,7 @@ function adviceOnPartners({ kind, state }: LostPayment, goods: Goods): string[] 
   if (kind !== 'payment' || state !== 'open') return []
   return partnersIn(goods).map(
     (name) =>
-      `${name} still has its order, and bills you for it. Keep the money if it delivers. Before you refund, ask it to cancel.`,
+      `Your partner ${name} still has an order, and will bill you. Keep the money for that bill, or ask ${name} to cancel before you refund.`,
   )
 }
 
@@ -206,6 +206,6 @@ function adviceOn({ kind, state, booked }: LostPayment, { lines }: Goods): strin
         return ''
       return booked.lines.length > 0
         ? 'The seller has the order, but not the address. Keep the money if the goods have left. Otherwise refund it.'
-        : 'No seller has this order now. Keep the money if the seller has delivered, or agrees to. Otherwise refund it.'
+        : 'None of your sellers has this order now. Keep the money if the seller has delivered, or agrees to. Otherwise refund it.'
   }
 }

@@ -63,10 +63,12 @@ export function planOf({ amountLeft, booked, goods = noGoods }: Known): Plan {
     if (sellerId === undefined) return []
     return { sellerId, amount: costOf({ lines, postage }), shipping: sumOfPostage(postage) }
   })
-  // The goods are not known, or a part was refunded and nobody knows which.
-  if (costOf(unbooked) !== left) return { toCredit: left, shares: undefined, unbooked }
   // The marketplace keeps the price of a partner's goods, because it owes that to the partner.
-  return { toCredit: sumOfShares(shares), shares, unbooked }
+  const hasPartners = unbooked.lines.some(({ sender }) => sellerIdIn(sender) === undefined)
+  const toCredit = hasPartners ? Math.min(left, sumOfShares(shares)) : left
+  // Otherwise the goods are not known, or a part was refunded and nobody knows which.
+  const isKnown = costOf(unbooked) === left || toCredit === 0
+  return { toCredit, shares: isKnown ? shares : undefined, unbooked }
 }
 
 const amountsOf = ({ amount, shipping }: Share) => ({ goods: amount - shipping, postage: shipping })
