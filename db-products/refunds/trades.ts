@@ -149,11 +149,14 @@ export async function catchUpTrade(copy: SellerOrderRow, tables: TableSession): 
   if (!origin || !(await isGroupAt(catchesUpSinceVersion, tables))) return
   const trade = await tables.get(trades, buyingKey(origin.partner, purchaseId))
   if (trade === undefined) return
-  const due = copy.refunds.flatMap(({ kind, lines }) => (kind === 'reversal' ? [] : lines))
+  const due = copy.refunds.flatMap(({ lines }) => lines)
   const refunded = unitsBy(copy.lines, (line) => line.refunded)
   const counted = trade.lines.map((line) => ({ serial: serialOf(line), quantity: repaidOf(line) }))
   const lines = minus(plus(refunded, due), counted)
-  const postageOf = copy.postage > 0 && copy.postage_state === 'refunded' ? [origin.sender] : []
+  const unpaid = postageOwed(trade).filter(({ isPostageRepaid }) => !isPostageRepaid)
+  const postageOf = unpaid
+    .map(({ sellerId }) => senderOf(sellerId, origin.partner))
+    .filter((sender) => sender === origin.sender && copy.postage_state === 'refunded')
   await countInTrades({ refundId: '', purchaseId, lines, postageOf }, tables)
 }
 

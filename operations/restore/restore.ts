@@ -14,7 +14,8 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { areOfOneMarketplace, endWaiting, takeLedger } from '../settle/binding.ts'
-import { nothingSettled } from '../settle/report.ts'
+import { takePartnersSales } from '../settle/partners-sales.ts'
+import { formatSettled, nothingSettled } from '../settle/report.ts'
 import { settle } from '../settle/settle.ts'
 import { summaryOf } from '../backup/backup.ts'
 import { fillCommand, rowsCommands } from './commands.ts'
@@ -99,10 +100,13 @@ export async function restore(
   await restorePictures(cluster, contents.totals)
 }
 
-/** For parts that are all of one moment, and so need no settling. */
+/** For parts that are all of one moment, and so need no settling. Only partners can know more. */
 export async function endRestore(cluster: Cluster, options: RestoreOptions): Promise<void> {
+  const report = { ...nothingSettled, ...(await takePartnersSales(cluster)) }
   await endWaiting(cluster)
-  if (options.json) printResult(options, nothingSettled, '')
+  if (options.json || report.settled.length + report.skipped.length > 0) {
+    printResult(options, report, formatSettled(report, cluster.config.currencyDecimals))
+  }
 }
 
 export function needsSettling(

@@ -9,7 +9,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { refuseMisfits, withParts } from '../cluster/groups/parts.ts'
 
 /** A group that has just been filled may be busy. */
-const patiently = (): Deadline => ({ atUnixMs: Date.now() + 60_000, waitsForUpgrade: false })
+export const patiently = (): Deadline => ({ atUnixMs: Date.now() + 60_000, waitsForUpgrade: false })
 
 type Read = { readonly customers: Binding; readonly all: Bindings; readonly isWaiting: boolean }
 

@@ -6,7 +6,7 @@ import { AppError } from '../../common/errors.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
 import { DAY_MS } from '../../common/time.ts'
 import { monthOf, reservationIdOf } from '../../common/trades.ts'
-import { deadlineOf, type Home, Link } from '../../integrations/consortium/link.ts'
+import { type Home, Link } from '../../integrations/consortium/link.ts'
 import type { StatementEntry } from '../../integrations/consortium/messages.ts'
 import { unlistedSales } from '../../integrations/consortium/statement.ts'
 import { takenText } from '../../office/work/money/lost/stock.ts'
@@ -14,37 +14,43 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { withHome } from '../cluster/consortium/home.ts'
 import { isRehearsal } from '../cluster/directory/rehearsal.ts'
 import { newWrite, withDeadline } from '../cluster/office/calls.ts'
-import { type Steps, unlessRefused } from './steps.ts'
+import { patiently } from './binding.ts'
+import { nothingSettled, type SettleReport } from './report.ts'
+import { connectSteps, type Steps, unlessRefused } from './steps.ts'
 
-type Taken = {
-  /** What was done, by the id that the audit has for the purchase. */
-  readonly done: Map<string, string[]>
-  /** A sentence for each partner that could not be asked. */
-  readonly skipped: string[]
+type Taken = Pick<SettleReport, 'settled' | 'skipped'>
+
+/**
+ * Call it only at the end of a restore, while no server runs. Later, a seller may have corrected the
+ * stock already. It reads the statements of the last 28 days. A repeat does nothing. Throws AppError.
+ */
+export async function takePartnersSales(cluster: Cluster): Promise<Taken> {
+  if (isRehearsal(cluster.directory)) return nothingSettled
+  const steps = connectSteps(cluster)
+  return await withHome(cluster, (home) => takeAll(home, steps), patiently()).finally(steps.close)
 }
 
-/** It reads the statements of the last 28 days or more. A repeat does nothing. Throws AppError. */
-export function takePartnersSales(cluster: Cluster, steps: Steps): Promise<Taken> {
-  return withHome(cluster, async (home) => {
-    const taken: Taken = { done: new Map(), skipped: [] }
-    // Reading a statement changes nothing at the partner, so the pause of a restore allows it.
-    const paused = isRehearsal(cluster.directory) ? [] : (home.paused ?? [])
-    for (const partner of [...home.partners, ...paused]) {
-      const { name } = partner
-      const sales = await recentUnlistedSales(home, new Link(home, partner))
-      if (sales instanceof AppError) {
-        taken.skipped.push(
-          `Units that buyers at ${name} have paid for may be on sale again, because ${sales.message}. When it is back: ./agora settle`,
-        )
-        continue
-      }
-      for (const sale of sales) {
-        const done = await takeOffSale(sale, { home, steps, partner: name })
-        if (done.length > 0) taken.done.set(reservationIdOf(name, sale.purchaseId), done)
-      }
+async function takeAll(home: Home, steps: Steps): Promise<Taken> {
+  const settled: Taken['settled'][number][] = []
+  const skipped: string[] = []
+  // Reading a statement changes nothing at the partner, so the pause of a restore allows it.
+  for (const partner of [...home.partners, ...(home.paused ?? [])]) {
+    const { name } = partner
+    const sales = await recentUnlistedSales(home, new Link(home, partner))
+    if (sales instanceof AppError) {
+      skipped.push(
+        `Units that buyers at ${name} have paid for may be on sale again, because the statements ` +
+          `could not be compared: ${sales.message}. Once it answers, ./agora audit names them.`,
+      )
+      continue
     }
-    return taken
-  })
+    for (const sale of sales) {
+      const done = await takeOffSale(sale, { home, steps, partner: name })
+      const purchaseId = reservationIdOf(name, sale.purchaseId)
+      if (done.length > 0) settled.push({ purchaseId, steps: done })
+    }
+  }
+  return { settled, skipped }
 }
 
 async function recentUnlistedSales(home: Home, link: Link): Promise<StatementEntry[] | AppError> {
@@ -75,7 +81,7 @@ async function takeOffSale(
     if (lines.length === 0) continue
     // A group that knows the trade still holds or has sold its units, or has told that it will not.
     const key = { partner, side: 'selling', purchase_id: purchaseId } as const
-    if (await home.books[place]?.read('getTrade', key, deadlineOf(home))) continue
+    if (await home.books[place]?.read('getTrade', key, patiently())) continue
     const sale = { purchaseId, lines, mode: test ? 'test' : 'live', restock: false }
     const counting = group.countLostUnits({ context: newWrite(), ...sale }, withDeadline())
     const { moved = [] } = (await unlessRefused(counting)) ?? {}

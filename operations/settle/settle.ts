@@ -38,7 +38,7 @@ import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
 import { takePartnersSales } from './partners-sales.ts'
 import { isPortalOrder, settlePortalOrder } from './portal-order.ts'
 import { settlePurchase } from './purchase.ts'
-import { formatSettled, type Named, type SettleReport } from './report.ts'
+import { formatSettled, type Named, nothingSettled, type SettleReport } from './report.ts'
 import { type AllSteps, connectSteps, paymentsIn, type Settling, unlessRefused } from './steps.ts'
 
 type Parts = { readonly sources: Sources; readonly steps: AllSteps; readonly call: ProviderCall }
@@ -63,9 +63,13 @@ export async function settle(cluster: Cluster, options: SettleOptions): Promise<
     await requireCustomers(cluster)
     const isRestored = await requireSettleable(cluster)
     const run = () => withParts(cluster, (parts) => settleAll(cluster, parts, options))
-    const report = await (options.isRecorded && !isRestored
-      ? recordedIfChanging(cluster, run)
-      : run())
+    const own = await (options.isRecorded && !isRestored ? recordedIfChanging(cluster, run) : run())
+    const { settled, skipped } = isRestored ? await takePartnersSales(cluster) : nothingSettled
+    const report = {
+      ...own,
+      settled: [...own.settled, ...settled],
+      skipped: [...own.skipped, ...skipped],
+    }
     if (isRestored) await endWaiting(cluster)
     printResult(options, report, formatSettled(report, cluster.config.currencyDecimals))
     return report
@@ -189,7 +193,6 @@ async function settleAll(
     const [id, steps] = [waiting.lost.purchaseId, await countLostUnits(waiting, taking)]
     if (steps.length > 0) done.set(id, [...(done.get(id) ?? []), ...steps])
   }
-  const ofPartners = await takePartnersSales(cluster, parts.steps)
   const voided = await decideToVoid(unwanted, call)
   for (const id of sources.stripe?.withUnrecorded ?? []) {
     const [{ books } = {}] = await purchases(sources).look([id])
@@ -204,12 +207,12 @@ async function settleAll(
   for (const [subject, differences] of disputed) named.push(await name(subject, differences, parts))
   const open = new Set(after.differences.map(({ subject }) => subject))
   return {
-    settled: [...done, ...ofPartners.done].map(([purchaseId, steps]) => ({ purchaseId, steps })),
+    settled: [...done].map(([purchaseId, steps]) => ({ purchaseId, steps })),
     named,
     lostPayments: after.lostPayments,
     open: [...open].filter((subject) => !disputed.has(subject)),
     lostSellers,
-    skipped: [...after.skipped, ...ofPartners.skipped],
+    skipped: after.skipped,
   }
 }
 

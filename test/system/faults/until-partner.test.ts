@@ -142,7 +142,6 @@ describe('./agora restore --until in a consortium', { ...needs(linux), timeout: 
     expect(restored.out, restored.said).toContain(`nord/${vase.id}: took 1 × ${vaseId} off sale`)
     await sud.machine.up()
     expect((await sud.seller.getItem(vaseId)).item.quantity).toBe(0)
-    expect((await json('settle')).settled).toEqual([])
   })
 
   it('pays no refund again when the partner tells of it', async () => {
@@ -171,12 +170,25 @@ describe('./agora restore --until in a consortium', { ...needs(linux), timeout: 
       id: mixed.id,
       amount: usd(1_600),
       shares: [{ amount: usd(800) }],
-      advice: expect.stringContaining('nord still has its order'),
+      advice: expect.stringContaining('nord still has an order'),
     })
     const { out } = await sud.machine.succeed(['lost-payments', 'keep', mixed.id])
     expect(out).toContain('kept 16.00 USD; credited 8.00 USD')
     const { money, differences }: AuditReport = await json('audit')
     expect(new Set(differences.map(({ kind }) => kind))).toEqual(new Set(['partner-statement']))
     expect(money.unexplained).toBe(0)
+  })
+
+  it('does the same after a lost disk, where nothing else needs settling', async () => {
+    const itemId = await offer(sud, 'Jug', 3)
+    const stored = await sud.machine.succeed(['backup', '--now'])
+    const [name = ''] = /agora-\S+\.age/.exec(stored.out + stored.said) ?? []
+    await buy(nord, { Jug: 2 })
+    await sud.machine.succeed(['down', '--purge'])
+    const { out, said } = await sud.machine.run(['restore', '--key', keyFile, '--yes', name])
+    expect(out, said).toContain(`took 2 × ${itemId} off sale`)
+    expect(out).not.toContain(vase.id)
+    await sud.machine.up()
+    expect((await sud.seller.getItem(itemId)).item.quantity).toBe(1)
   })
 })
