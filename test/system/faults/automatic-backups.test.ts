@@ -221,7 +221,7 @@ describe('automatic backups', needs(program('weed')), () => {
     const warns = async () =>
       (await status()).warnings.includes('BACKUP_DIR is on the same disk as the data')
     await until(warns, 'status warns')
-    const [name = ''] = readdirSync(sameDisk).filter((one) => one.endsWith('.tar.age'))
+    const [name = ''] = readdirSync(sameDisk).filter((one) => /^agora-.*\.age$/.test(one))
     expect(readFileSync(join(sameDisk, name), 'latin1')).toMatch(/^age-encryption.org\/v1\n/)
     const byHand = (...words: string[]) => cluster.agoraMeanwhile(['backup', ...words])
     expect(await byHand(join(sameDisk, '1.gz'))).toEqual({ status: 0, stdout: '', stderr: '' })
@@ -244,7 +244,7 @@ describe('automatic backups', needs(program('weed')), () => {
         for (const disk of [ofStore, ofWork]) disk.unmount()
       })
       await cluster.start({ BACKUP_S3_URL: '', BACKUP_DIR: ofStore.path })
-      const names = () => readdirSync(ofStore.path).filter((name) => name.endsWith('.tar.age'))
+      const names = () => readdirSync(ofStore.path).filter((name) => /^agora-.*\.age$/.test(name))
       await until(() => names().length > 0, 'a backup is stored')
       for (const [disk, problem] of [
         [ofStore, `Cannot use the folder ${ofStore.path}: its disk is full`],

@@ -19,7 +19,7 @@ const store = join(folder, 'backups')
 let cluster: TestCluster
 
 const agora = (...words: string[]) => cluster.agoraMeanwhile(words)
-const stored = (): string[] => readdirSync(store).filter((name) => name.endsWith('.tar.age'))
+const stored = (): string[] => readdirSync(store).filter((name) => /^agora-.*\.age$/.test(name))
 
 async function succeeds(...words: string[]): Promise<void> {
   const { status, stderr } = await agora(...words)

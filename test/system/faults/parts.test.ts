@@ -64,7 +64,7 @@ beforeAll(async () => {
   await trade()
   expect((await cluster.agoraMeanwhile(['backup', '--now'])).status).toBe(0)
   const [newest = ''] = readdirSync(join(kept, 'store'))
-    .filter((name) => name.endsWith('.age'))
+    .filter((name) => /^agora-.*\.age$/.test(name))
     .sort()
     .reverse()
   copyFileSync(join(kept, 'store', newest), join(kept, 'backup.age'))
