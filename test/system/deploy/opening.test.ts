@@ -279,9 +279,14 @@ describe('the guide to opening, on hosts with systemd and Caddy', lacks, () => {
     expect(await type(second, 'stat -c %a .env')).toMatch(/^6[04]0$/m)
     await publish(second)
 
-    const books: Books = JSON.parse(await outside.run('books', itemId))
+    const readBooks = async (): Promise<Books> => JSON.parse(await outside.run('books', itemId))
+    let books = await readBooks()
     expect(books.purchases).toEqual(expect.arrayContaining(backedUp))
-    expect(books.unitsGone).toBe(books.purchases.length)
+    // A purchase that was under way at the last cut holds its unit until a server has ended it.
+    await eventually(async () => {
+      books = await readBooks()
+      expect(books.unitsGone).toBe(books.purchases.length)
+    })
     expect(await outside.curl('https://shop.example/v1/marketplace')).toMatch(
       /"name":"Ann's #1 Market","colour":"#0b6e4f"/,
     )
