@@ -141,8 +141,8 @@ export async function refundInTrade(
 
 /**
  * Raises the counts of a trade to what the copy of its order has repaid. After a restore, the copy
- * learns of a paid refund from the payment service, and the trade learns of it from the owner. Without
- * this, the owner's word would make the same refund due again.
+ * learns of a paid refund from the payment service. If the trade did not count it, too, the partner's
+ * next update would make the same refund due again.
  */
 export async function catchUpTrade(copy: SellerOrderRow, tables: TableSession): Promise<void> {
   const { origin, purchase_id: purchaseId } = copy

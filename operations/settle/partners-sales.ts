@@ -79,7 +79,7 @@ async function takeOffSale(
   for (const [place, group] of steps.products.entries()) {
     const lines = all.filter(({ itemId }) => groupOfItem(itemId) === place + 1)
     if (lines.length === 0) continue
-    // A group that knows the trade still holds or has sold its units, or has told that it will not.
+    // If the group has the trade, its stock is right already.
     const key = { partner, side: 'selling', purchase_id: purchaseId } as const
     if (await home.books[place]?.read('getTrade', key, patiently())) continue
     const sale = { purchaseId, lines, mode: test ? 'test' : 'live', restock: false }
