@@ -6,18 +6,18 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command } from 'commander'
 import { seededRandom, shuffled } from '../../../common/random.ts'
-import { seed } from '../../../operations/demo/seed.ts'
 import { killProcess } from '../../../operations/cluster/control/control.ts'
 import { untilWhole } from '../../../operations/cluster/status/problems.ts'
 import { readStatus } from '../../../operations/cluster/status/status.ts'
 import { basePortOption, measureAndReport, type Report, type Scope } from '../benchmark.ts'
-import { positive, positives, say } from '../command-line.ts'
-import { NewCluster, type Target } from '../marketplace/cluster.ts'
+import { positive, positives, say, someOf } from '../command-line.ts'
 import { Crowd } from '../marketplace/crowd.ts'
-import { mixes } from '../marketplace/mixes.ts'
+import { type MixName, mixes } from '../marketplace/mixes.ts'
+import { besideHelp, besideOption } from '../marketplace/setups.ts'
+import { openSides, type Side } from '../marketplace/turns.ts'
 import { describeMachine } from '../report.ts'
-import { type Condition, conditions, type Scene } from './conditions.ts'
-import { type FailureRun, formatFailures, missesOf, openPage } from './report.ts'
+import { type Condition, type ConditionName, conditions, type Scene } from './conditions.ts'
+import { type FailureRun, formatFailures, formatGaps, missesOf, openPage } from './report.ts'
 
 type Flags = {
   readonly clients: readonly number[]
@@ -25,9 +25,13 @@ type Flags = {
   readonly seconds: number
   readonly warmUp: number
   readonly basePort: number
+  readonly fail: readonly ConditionName[]
+  readonly writes?: boolean
+  readonly beside?: readonly string[]
   readonly into?: string
 }
 
+const conditionNames = Object.keys(conditions) as ConditionName[]
 const settleMs = 1_000
 const returnsWithinMs = 600_000
 
@@ -38,6 +42,15 @@ export function failuresBench(): Command {
     .option('--repeat <n>', 'runs of each condition and number', positive, 10)
     .option('--seconds <n>', 'measured time of each run, from the failure on', positive, 5)
     .option('--warm-up <n>', 'seconds before the first run of each number', positive, 20)
+    .option(
+      '--fail <list>',
+      `who is killed: some of ${conditionNames.join(', ')}`,
+      someOf(conditionNames),
+      ['nobody', 'servers', 'follower', 'leader'],
+    )
+    .option('--writes', 'clients only write, so that no read hides a pause')
+    .addOption(besideOption())
+    .addHelpText('after', besideHelp)
     .addOption(basePortOption('the new cluster'))
     .option(
       '--into <page>',
@@ -48,37 +61,54 @@ export function failuresBench(): Command {
 
 async function measure(flags: Flags, scope: Scope): Promise<Report> {
   const page = flags.into === undefined ? undefined : openPage(flags.into)
-  say('Starting a marketplace ...')
-  const target = await new NewCluster(scope).start(flags.basePort)
-  await seed({ ...target, servers: target.sellers })
+  const mix: MixName = flags.writes ? 'writes' : 'all'
+  const sides = await openSides({ ...flags, ...(flags.writes && { items: 1_000 }) }, scope)
   const runs: FailureRun[] = []
   for (const count of flags.clients) {
-    runs.push(...(await measureLoad(target, count, flags, scope.signal)))
+    runs.push(...(await measureLoad(sides, { ...flags, mix, count }, scope.signal)))
   }
+  const own = runs.filter(({ side }) => side === 'this')
   // After the table is printed, so that an error in writing the page loses no result.
-  scope.stops.add(() => page?.write(runs))
-  const misses = missesOf(runs)
+  scope.stops.add(() => page?.write(own))
+  const misses = missesOf(own)
   const machine = `Machine (${new Date().toISOString().slice(0, 10)}): ${describeMachine()}.`
-  return { paragraphs: [machine, formatFailures(runs), ...misses], isFailed: misses.length > 0 }
+  const paragraphs = [machine, formatFailures(own), ...formatGaps(runs), ...misses]
+  return { paragraphs, isFailed: misses.length > 0 }
 }
 
-async function measureLoad(target: Target, count: number, flags: Flags, signal: AbortSignal) {
+type Load = Flags & { readonly mix: MixName; readonly count: number }
+
+async function measureLoad(
+  sides: readonly Side[],
+  { count, fail, mix, repeat, seconds, warmUp }: Load,
+  signal: AbortSignal,
+): Promise<FailureRun[]> {
   const load = `${count}+${count}`
-  const scene = { target, crowd: new Crowd(target), random: seededRandom(count) }
+  const random = seededRandom(count)
+  const scenes = sides.map((side) => ({ ...side, crowd: new Crowd(side.target), random }))
   const runs: FailureRun[] = []
-  say(`${load}: warming up ...`)
-  await scene.crowd.gather(mixes.all, count, signal)
-  await scene.crowd.run({ warmUpMs: flags.warmUp * 1_000, measuredMs: 0, signal })
-  for (let round = 1; round <= flags.repeat; round += 1) {
+  for (const { name, cluster, crowd } of scenes) {
+    say(`${load}, ${name}: warming up ...`)
+    cluster?.resume()
+    await crowd.gather(mixes[mix], count, signal)
+    await crowd.run({ warmUpMs: warmUp * 1_000, measuredMs: 0, signal })
+    await cluster?.pause()
+  }
+  for (let round = 1; round <= repeat; round += 1) {
     // A restarted process is slow at first. That must not always hit the same condition.
-    for (const condition of shuffled(conditions, scene.random)) {
-      const summary = await measureOnce(condition, scene, flags.seconds * 1_000, signal)
-      const figures = `${summary.callsPerSecond.toFixed(0)} calls/s, ${summary.all.meanMs.toFixed(1)} ms`
-      say(`${load}, ${condition.name}, run ${round}: ${figures}`)
-      runs.push({ load, condition: condition.name, summary })
+    const inTurn = shuffled(fail, random).map((name) => conditions[name])
+    for (const scene of scenes) {
+      scene.cluster?.resume()
+      for (const condition of inTurn) {
+        const summary = await measureOnce(condition, scene, seconds * 1_000, signal)
+        const figures = `${summary.callsPerSecond.toFixed(0)} calls/s, gap ${summary.longestGapMs.toFixed(0)} ms`
+        say(`${load}, ${scene.name}, ${condition.name}, run ${round}: ${figures}`)
+        runs.push({ load, side: scene.name, condition: condition.name, summary })
+      }
+      await scene.cluster?.pause()
     }
   }
-  scene.crowd.close()
+  for (const { crowd } of scenes) crowd.close()
   return runs
 }
 

@@ -1,6 +1,4 @@
-/**
- * The four conditions under which `./agora bench failures` measures, and whom each of them kills.
- */
+/** The conditions under which `./agora bench failures` measures, and whom each of them kills. */
 import { pick, type Random } from '../../../common/random.ts'
 import { readStatus } from '../../../operations/cluster/status/status.ts'
 import type { Target } from '../marketplace/cluster.ts'
@@ -14,12 +12,19 @@ export type Condition = {
   victims(scene: Scene): Promise<string[]> | string[]
 }
 
-export const conditions: readonly Condition[] = [
-  { name: 'no failure', victims: () => [] },
-  { name: 'two servers fail', victims: serversInUse },
-  { name: 'a follower fails', victims: (scene) => oneReplica('follower', scene) },
-  { name: 'the leader fails', victims: (scene) => oneReplica('leader', scene) },
-]
+/** By the word that selects it. Servers prefer the first customers replica, so it is missed most. */
+export const conditions = {
+  nobody: { name: 'no failure', victims: () => [] },
+  servers: { name: 'two servers fail', victims: serversInUse },
+  follower: { name: 'a follower fails', victims: (scene) => oneReplica('follower', scene) },
+  leader: { name: 'the leader fails', victims: (scene) => oneReplica('leader', scene) },
+  customers: {
+    name: 'a customers replica fails',
+    victims: ({ target }) => [`customers-${target.cluster.config.customerDbs[0]?.id}`],
+  },
+} as const satisfies Record<string, Condition>
+
+export type ConditionName = keyof typeof conditions
 
 /** Those of the first seller and the first buyer. A single client would not notice any other. */
 function serversInUse({ target, crowd }: Scene): string[] {

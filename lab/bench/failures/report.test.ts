@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { summariseRecordings } from '../measure.ts'
 import { conditions } from './conditions.ts'
-import { missesOf, openPage } from './report.ts'
+import { formatGaps, missesOf, openPage } from './report.ts'
 
 it('puts the table and two charts between the marks of a page, and nothing else', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'agora-bench-'))
@@ -18,7 +18,12 @@ it('puts the table and two charts between the marks of a page, and nothing else'
   ])
 
   await openPage(page).write(
-    conditions.map(({ name }) => ({ load: '1+1', condition: name, summary })),
+    Object.values(conditions).map(({ name }) => ({
+      load: '1+1',
+      side: 'this',
+      condition: name,
+      summary,
+    })),
   )
 
   expect(readFileSync(page, 'utf8').split('\n\n')).toEqual([
@@ -33,6 +38,22 @@ it('puts the table and two charts between the marks of a page, and nothing else'
   expect(readdirSync(join(folder, 'pictures'))).toHaveLength(2)
 })
 
+it('compares the gaps of two marketplaces round by round', () => {
+  const runs = Object.entries({ this: [50, 90, 60], old: [500, 300, 400] }).flatMap(
+    ([side, gaps]) =>
+      gaps.map((longestGapMs) => {
+        const summary = summariseRecordings([
+          { elapsedMs: 1, latenciesMs: {}, errors: {}, longestGapMs },
+        ])
+        return { load: '8+8', side, condition: 'the leader fails', summary }
+      }),
+  )
+
+  expect(formatGaps(runs)).toEqual([
+    expect.stringContaining('| 8+8, the leader fails | 60 | 400 | 0.15 (0.10 to 0.30) |'),
+  ])
+})
+
 it.each([
   ['10+10', 'two servers fail', 2_500, {}, 0],
   ['10+10', 'two servers fail', 2_501, {}, 1],
@@ -43,7 +64,12 @@ it.each([
   (load, condition, ms, errors, misses) => {
     const runs = [4, ms].map((slowestMs) => {
       const recording = { elapsedMs: 1_000, latenciesMs: { buy: [2, slowestMs] }, longestGapMs: 7 }
-      return { load, condition, summary: summariseRecordings([{ ...recording, errors }]) }
+      return {
+        load,
+        side: 'this',
+        condition,
+        summary: summariseRecordings([{ ...recording, errors }]),
+      }
     })
     expect(missesOf(runs)).toHaveLength(misses)
   },

@@ -4,11 +4,13 @@ import { dirname, join } from 'node:path'
 import { RefusedFile, readText } from '../../../platform/text-file.ts'
 import type { RunSummary } from '../measure.ts'
 import { drawChart } from '../picture.ts'
-import { sum, table } from '../report.ts'
+import { formatRatios, median, sum, table } from '../report.ts'
 import { conditions } from './conditions.ts'
 
 export type FailureRun = {
   readonly load: string
+  /** `this`, or the marketplace that it is compared with. */
+  readonly side: string
   readonly condition: string
   readonly summary: RunSummary
 }
@@ -32,6 +34,11 @@ const charts: Readonly<Record<string, Chart>> = {
 
 const loadsOf = (runs: readonly FailureRun[]) => [...new Set(runs.map(({ load }) => load))]
 
+const conditionsOf = (runs: readonly FailureRun[]): string[] =>
+  Object.values(conditions)
+    .map(({ name }) => name)
+    .filter((name) => runs.some(({ condition }) => condition === name))
+
 const summariesOf = (runs: readonly FailureRun[], load: string, name: string): RunSummary[] =>
   runs.flatMap((run) => (run.load === load && run.condition === name ? [run.summary] : []))
 
@@ -48,7 +55,7 @@ function spread(values: readonly number[]): string {
 
 export function formatFailures(runs: readonly FailureRun[]): string {
   const rows = loadsOf(runs).flatMap((load) =>
-    conditions.map(({ name }) => {
+    conditionsOf(runs).map((name) => {
       const own = summariesOf(runs, load, name)
       const spreads = figures.map((figure) => spread(own.map(figure)))
       const errors = sum(own.map(({ errorCount }) => errorCount))
@@ -69,6 +76,24 @@ export function formatFailures(runs: readonly FailureRun[]): string {
     table(header, rows),
     ...(errors.size === 0 ? [] : [`Errors: ${[...errors].join(', ')}.`]),
   ].join('\n\n')
+}
+
+/** A table for each other marketplace. It compares the medians of the longest gaps. */
+export function formatGaps(runs: readonly FailureRun[]): string[] {
+  const bySide = Map.groupBy(runs, ({ side }) => side)
+  const others = [...bySide.keys()].filter((side) => side !== 'this')
+  return others.map((other) => {
+    const rows = loadsOf(runs).flatMap((load) =>
+      conditionsOf(runs).map((name) => {
+        const gapsOf = (side: string): number[] =>
+          summariesOf(bySide.get(side) ?? [], load, name).map(({ longestGapMs }) => longestGapMs)
+        const [own, theirs] = [gapsOf('this'), gapsOf(other)]
+        const medians = [own, theirs].map((gaps) => median(gaps).toFixed(0))
+        return [`${load}, ${name}`, ...medians, formatRatios(own, theirs)]
+      }),
+    )
+    return table(['longest gap, ms', 'this', other, 'ratio'], rows)
+  })
 }
 
 /** With more clients, calls take this long for want of processor time alone. */
@@ -104,7 +129,7 @@ function drawFigure(runs: readonly FailureRun[], { title, of }: Chart): Promise<
       })),
       yAxis: loads.map((_, n) => ({ gridIndex: n, type: 'value' })),
       series: loads.flatMap((load, n) =>
-        conditions.map(({ name }) => {
+        conditionsOf(runs).map((name) => {
           const value = mean(summariesOf(runs, load, name).map(of))
           const data = [Number(value.toFixed(value < 100 ? 1 : 0))]
           const label = { show: true, position: 'top' } as const

@@ -53,7 +53,7 @@ export async function measureInTurns(flags: MarketplaceFlags, scope: Scope): Pro
 
 /** Those that take turns are paused. */
 export async function openSides(
-  flags: MarketplaceFlags,
+  flags: Pick<MarketplaceFlags, 'basePort' | 'beside' | 'dataDir' | 'items' | 'together'>,
   scope: Scope,
   setups = setupsOf(flags),
 ): Promise<Side[]> {
