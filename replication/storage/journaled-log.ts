@@ -1,7 +1,7 @@
 /**
  * The log in PostgreSQL, with a journal in front of it (docs/internals/decisions/0028). Appends go to the journal
- * and wake no other process. When it is full, and before any other kind of write, its entries move to
- * PostgreSQL as one row. That changes the mark of the log, which empties the journal at the same moment.
+ * and wake no other process. When it is full, and before any other change of the log, its entries move
+ * to PostgreSQL as one row. That changes the mark of the log, which empties the journal at the same moment.
  */
 import { AppError } from '../../common/errors.ts'
 import type { LogStorage, Written } from '../ports.ts'
@@ -43,10 +43,12 @@ export class JournaledLog implements LogStorage {
       for (const entry of entries) this.#entries.push(entry)
       return 'journaled'
     }
-    // The move is a commit, and an empty write asks for no more.
-    const isEmpty = first === undefined && truncateFrom === undefined && meta === undefined
+    const changesLog = first !== undefined || truncateFrom !== undefined
+    // A vote or a promise leaves the mark as it is, so an election need not wait for a move.
+    if (!changesLog && meta !== undefined) return await this.#log.write(write)
     await this.#move()
-    if (last === undefined || !isEmpty) await this.#log.write(write)
+    // The move is a commit, and an empty write asks for no more.
+    if (last === undefined || changesLog) await this.#log.write(write)
     this.#journal?.restart(this.#log.mark)
     return undefined
   }
