@@ -55,6 +55,8 @@ export interface Transport {
   setPeers(peers: readonly Member[]): void
   /** Called once, before anything is sent. Any process with the group's secret may send. */
   onMessage(receive: (from: MemberId, message: Uint8Array) => void): void
+  /** Called once, for hints that the process of a member has died (ProtocolCore.suspect). */
+  onSuspect?(suspect: (member: MemberId) => void): void
   close(): Promise<void>
 }
 

@@ -45,6 +45,11 @@ export interface ProtocolCore<M> {
   /** One tick has passed. The core's configuration says how many milliseconds that is. */
   tick(): void
   receive(from: MemberId, message: M): void
+  /**
+   * A hint that the process of this member has died. It may be false, late, repeated or missing, so
+   * a core may only use it to shorten a timeout.
+   */
+  suspect?(member: MemberId): void
   /** A write. Ends in Ready.deliver or Ready.rejected. */
   propose(proposal: { readonly id: ProposalId; readonly payload: Uint8Array }): void
   /** A read. Ends in Ready.barriers or Ready.rejected. */

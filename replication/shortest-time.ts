@@ -4,18 +4,19 @@
  * members that are far apart, and stays short on a local network.
  */
 
-const samplesMax = 8
 /** The first answer alone may have been slow for any reason. */
 const samplesMin = 2
 
 export class ShortestTime {
   readonly #limit: number
+  readonly #samplesMax: number
   readonly #samples: number[] = []
   #count = 0
   #value = 0
 
   /** `limit` bounds the value. It has the unit of the samples: ticks or milliseconds. */
-  constructor(limit: number) {
+  constructor(limit: number, samplesMax = 8) {
+    this.#samplesMax = samplesMax
     this.#limit = limit
   }
 
@@ -29,7 +30,7 @@ export class ShortestTime {
    * rule is not needed, and a timeout that is too short cannot keep itself from growing.
    */
   sample(time: number): void {
-    this.#samples[this.#count % samplesMax] = time
+    this.#samples[this.#count % this.#samplesMax] = time
     this.#count += 1
     if (this.#count >= samplesMin) this.#value = Math.min(this.#limit, ...this.#samples)
   }

@@ -120,6 +120,14 @@ export class ApplyQueue<C, R> {
     this.#start()
   }
 
+  /**
+   * A call has arrived, and will need all that is delivered. That is applied while the call is being
+   * ordered, or waits for an election.
+   */
+  expediteAll(): void {
+    this.expedite(this.#deliveredIndex)
+  }
+
   /** Tries the index of the halt again, alone. The halt lasts until that has succeeded. */
   retry(): void {
     const index = this.#backlog.at(0)?.index
@@ -138,7 +146,7 @@ export class ApplyQueue<C, R> {
    */
   async pause(): Promise<'applied' | 'stopped'> {
     this.#isPaused = true
-    this.expedite(this.#deliveredIndex)
+    this.expediteAll()
     await this.#running
     return this.#isStopped ? 'stopped' : 'applied'
   }
@@ -170,7 +178,7 @@ export class ApplyQueue<C, R> {
     const { clock, limits } = this.#options
     this.#lingerTimer ??= clock.every(limits.applyLingerMs, () => {
       this.#endLinger()
-      this.expedite(this.#deliveredIndex)
+      this.expediteAll()
     })
   }
 

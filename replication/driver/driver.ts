@@ -111,6 +111,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
       wakeOthers: () => transport.broadcast(new Uint8Array(0)),
     })
     transport.onMessage((from, bytes) => this.#receive(from, bytes))
+    transport.onSuspect?.((member) => this.#input(() => core.suspect?.(member)))
     this.#timers = [
       this.#coreTimer,
       this.#pace,
@@ -135,6 +136,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
     }
     const { id, result } = this.#pending.submits.add(waitMs, payload.length)
     this.#options.watcher?.proposed(id, command)
+    this.#applyQueue.expediteAll()
     this.#input(() => this.#core.propose({ id, payload }))
     return result
   }
@@ -149,6 +151,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
     const refusal = this.#refusal('barrier', waitMs)
     if (refusal !== undefined) return Promise.reject(refusal)
     const { id, result } = this.#pending.barriers.add(waitMs)
+    this.#applyQueue.expediteAll()
     this.#input(() => this.#core.readBarrier(id))
     return result
   }

@@ -96,6 +96,10 @@ export class IdentifiedCore<M, Core extends IdentifiableCore<M> = IdentifiableCo
     if (!isNotice && this.#belonging.kept !== undefined) this.#strangers.notify(from)
   }
 
+  suspect(member: MemberId): void {
+    this.inner.suspect?.(member)
+  }
+
   /** Whether the core may learn from the status of this member. */
   believes(from: MemberId, stamp: Stamp | undefined): boolean {
     const isAdmitted = this.#belonging.admits(from, stamp, false)

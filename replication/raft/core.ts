@@ -18,7 +18,7 @@ import type { GroupAction } from '../replicated-log.ts'
 import { refusalReason } from './availability.ts'
 import { tickLeader } from './election/check-quorum.ts'
 import { advanceCommit } from './replication/commit-rule.ts'
-import { ownVoteIsDurable, tickElection } from './election/election.ts'
+import { campaignInTurn, ownVoteIsDurable, tickElection } from './election/election.ts'
 import {
   abandonProposal,
   type Proposal,
@@ -38,7 +38,8 @@ import type { Raft } from './state.ts'
 import { activityOf, statusOf } from './status.ts'
 import { step } from './step.ts'
 import { mayStop, stepAside, tickHandover } from './election/transfer.ts'
-import { noteDisconnected, tickPatience } from './election/patience.ts'
+import { tickPatience } from './election/patience.ts'
+import { suspectLeader } from './election/succession.ts'
 import type { RaftMessage } from './types.ts'
 
 export class RaftCore implements ProtocolCore<RaftMessage> {
@@ -81,9 +82,9 @@ export class RaftCore implements ProtocolCore<RaftMessage> {
     step(raft, from, message)
   }
 
-  /** The stream from this member has ended. The next tick acts on that. */
-  disconnected(member: MemberId): void {
-    noteDisconnected(this.#raft, member)
+  suspect(member: MemberId): void {
+    suspectLeader(this.#raft, member)
+    campaignInTurn(this.#raft)
   }
 
   propose(proposal: Proposal): void {

@@ -15,8 +15,11 @@ import { refusalReason } from './availability.ts'
 import { sendRound } from './election/heartbeat.ts'
 import { isQuorum } from './membership/seats.ts'
 import type { Progress } from './replication/progress.ts'
-import type { Leader, Raft } from './state.ts'
+import type { Leader, Raft, ReadRound } from './state.ts'
 import type { ReadIndexReply, ReadIndexRequest, ReadToken, Round } from './types.ts'
+
+/** So many rounds overlap. Between distant members, a read then need not wait for an earlier one. */
+const ROUNDS_MAX = 4
 
 export function readBarrier(raft: Raft, id: BarrierId): void {
   const { waiting, inFlight } = raft.barriers
@@ -37,12 +40,10 @@ export function readBarrier(raft: Raft, id: BarrierId): void {
 export function abandonBarrier(raft: Raft, id: BarrierId): void {
   raft.barriers.waiting.delete(id)
   raft.barriers.inFlight?.ids.delete(id)
-  if (raft.role.kind === 'leader') raft.role.readRound?.local.delete(id)
+  if (raft.role.kind === 'leader') for (const { local } of raft.role.readRounds) local.delete(id)
 }
 
-/**
- * Sends a request to the leader, or starts a round if this member leads and none is in progress.
- */
+/** Sends a request to the leader, or starts a round if this member leads. */
 export function drainBarriers(raft: Raft): void {
   if (raft.role.kind === 'leader') {
     beginRound(raft, raft.role)
@@ -103,20 +104,20 @@ export function receiveReadIndexRequest(
 /** A leader knows what is committed only once an entry of its term is (section 6.4, step 1). */
 function beginRound(raft: Raft, leader: Leader): void {
   const { waiting } = raft.barriers
-  settleRound(raft, leader)
-  if (leader.readRound !== undefined) return
+  settleRounds(raft, leader)
+  if (leader.readRounds.length >= ROUNDS_MAX) return
   if (waiting.size === 0 && leader.readRequests.size === 0) return
   if (raft.commitIndex < leader.termStartIndex) return
   leader.round = (leader.round + 1) as Round
-  leader.readRound = {
+  leader.readRounds.push({
     round: leader.round,
     readIndex: raft.commitIndex,
     local: new Set(waiting),
     remote: new Map(leader.readRequests),
-  }
+  })
   waiting.clear()
   leader.readRequests.clear()
-  if (isQuorum(raft, 0)) finishRound(raft, leader)
+  if (isQuorum(raft, 0)) settleRounds(raft, leader)
   else sendRound(raft, leader)
 }
 
@@ -128,25 +129,24 @@ export function recordRoundReply(
   round: Round,
 ): void {
   if (round > progress.ackedRound) progress.ackedRound = round
-  settleRound(raft, leader)
+  settleRounds(raft, leader)
 }
 
 /** Also called without a reply: a change of the voters may have made the replies a quorum. */
-function settleRound(raft: Raft, leader: Leader): void {
-  const { readRound } = leader
-  if (readRound === undefined) return
-  let answered = 0
-  for (const voter of raft.voters) {
-    const ackedRound = leader.progress.get(voter)?.ackedRound ?? 0
-    if (ackedRound >= readRound.round) answered += 1
+function settleRounds(raft: Raft, leader: Leader): void {
+  const { progress, readRounds } = leader
+  for (let [oldest] = readRounds; oldest !== undefined; [oldest] = readRounds) {
+    let answered = 0
+    for (const voter of raft.voters) {
+      if ((progress.get(voter)?.ackedRound ?? 0) >= oldest.round) answered += 1
+    }
+    if (!isQuorum(raft, answered)) return
+    readRounds.shift()
+    finishRound(raft, leader, oldest)
   }
-  if (isQuorum(raft, answered)) finishRound(raft, leader)
 }
 
-function finishRound(raft: Raft, leader: Leader): void {
-  const { readRound } = leader
-  if (readRound === undefined) return
-  leader.readRound = undefined
+function finishRound(raft: Raft, leader: Leader, readRound: ReadRound): void {
   const { readIndex } = readRound
   pass(raft, readRound.local, readIndex)
   for (const [to, { incarnation, token }] of readRound.remote) {
@@ -160,11 +160,11 @@ function finishRound(raft: Raft, leader: Leader): void {
 
 /**
  * The request in flight may never be answered, so its barriers wait for the next one. `left`: the
- * leadership that this member has just lost, with the barriers of its read round.
+ * leadership that this member has just lost, with the barriers of its read rounds.
  */
 export function requeueInFlight(raft: Raft, left: Leader | undefined): void {
   const { barriers } = raft
-  for (const id of left?.readRound?.local ?? []) barriers.waiting.add(id)
+  for (const { local } of left?.readRounds ?? []) for (const id of local) barriers.waiting.add(id)
   for (const id of barriers.inFlight?.ids.keys() ?? []) barriers.waiting.add(id)
   barriers.inFlight = undefined
 }

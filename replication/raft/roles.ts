@@ -67,7 +67,7 @@ export function becomeLeader(raft: Raft): Leader {
     heartbeatElapsed: 0,
     round: 0 as Round,
     readRequests: new Map(),
-    readRound: undefined,
+    readRounds: [],
     waitingMembers: new Set(),
     notedIndex: raft.commitIndex,
     change: undefined,

@@ -94,6 +94,7 @@ export function createRaft(given: RaftCoreOptions): Raft {
     electionElapsed: 0,
     electionTimeout: given.random.integer(options.electionMinTicks, options.electionMaxTicks),
     patienceTicks: 0,
+    succession: undefined,
     commitIndex: applied,
     deliveredIndex: applied,
     appliedIndex: applied,

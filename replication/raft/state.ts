@@ -57,8 +57,8 @@ export type Leader = {
   round: Round
   /** Requests of other members that wait for the next read round: the latest of each member. */
   readonly readRequests: Map<MemberId, ReadIndexRequest>
-  /** The read round that a quorum has not confirmed yet. One at a time. */
-  readRound: ReadRound | undefined
+  /** The read rounds that a quorum has not confirmed yet, the oldest first. */
+  readonly readRounds: ReadRound[]
   /**
    * Followers that need new entries or the commit index at once, mostly because a caller waits.
    */
@@ -91,6 +91,14 @@ export type Transfer = {
 export type Handover = {
   readonly to: MemberId
   readonly action: ActionId
+  readonly untilTick: number
+}
+
+/** The leader of `term` is suspected: see election/succession.ts. */
+export type Succession = {
+  readonly term: Term
+  /** When this member asks for pre-votes next. */
+  turnTick: number
   readonly untilTick: number
 }
 
@@ -238,6 +246,7 @@ export type Raft = {
   electionTimeout: number
   /** See election/patience.ts. */
   patienceTicks: number
+  succession: Succession | undefined
 
   /**
    * applied <= delivered <= commit, and delivered <= log.durableIndex: what is applied is in this

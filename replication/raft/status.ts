@@ -91,5 +91,5 @@ export function activityOf(raft: Raft): Activity {
     const isBehind = Math.min(matchIndex, toldCommit) < log.lastIndex
     if (isBehind || now - activeTick > 2 * heartbeatTicks) return 'busy'
   }
-  return role.transfer === undefined && role.readRound === undefined ? 'idle' : 'busy'
+  return role.transfer === undefined && role.readRounds.length === 0 ? 'idle' : 'busy'
 }

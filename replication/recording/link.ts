@@ -43,6 +43,8 @@ export function linkOver(transport: Transport): Link {
     setPeers: (peers) => transport.setPeers(peers),
     onMessage: (receive) =>
       transport.onMessage((from, message) => pass(message, (bytes) => receive(from, bytes))),
+    onSuspect: (suspect) =>
+      transport.onSuspect?.((member) => disturbance === undefined && suspect(member)),
     close() {
       disturbance = undefined
       for (const timer of delayed) clearTimeout(timer)

@@ -1,11 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { ManualClock, type Pending, pending } from '../driver/manual-clock.fixture.ts'
-import { Batching } from './batching.ts'
+import { createBatchings } from './batching.ts'
 
 function setUp(kind: 'writes' | 'barriers' = 'writes') {
   const clock = new ManualClock()
-  const batching = new Batching(clock, kind)
+  const batchings = createBatchings(clock)
+  const batching = batchings[kind]
   const begun: Pending<void>[] = []
   const begin = () => {
     const one = pending<void>()
@@ -21,7 +22,10 @@ function setUp(kind: 'writes' | 'barriers' = 'writes') {
     begun[0]?.resolve()
     await nextTurn()
   }
-  return { clock, begun, write, endFirstAfter }
+  const passBarriers = async (durationsMs: readonly number[]) => {
+    for (const ms of durationsMs) await batchings.barriers.run(async () => clock.pass(ms))
+  }
+  return { clock, begun, write, endFirstAfter, passBarriers }
 }
 
 it.each(['ends', 'fails', 'is stuck'])(
@@ -71,4 +75,15 @@ it('a single writer never waits', async () => {
   await endFirstAfter(10)
   await write()
   expect([begun.length, clock.timers]).toEqual([2, 0])
+})
+
+it.each([
+  ['far apart', 'writes', [20, 21, 20], 8],
+  ['far apart', 'barriers', [20, 21, 20], 8],
+  ['only busy', 'writes', [2, ...Array(60).fill(20)], 1],
+] as const)('if the members are %s, some %s go side by side', async (_, kind, times, atOnce) => {
+  const { begun, write, passBarriers } = setUp(kind)
+  await passBarriers(times)
+  for (let count = 0; count < 12; count += 1) await write()
+  expect(begun).toHaveLength(atOnce)
 })

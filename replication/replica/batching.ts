@@ -3,8 +3,12 @@
  * with small packets (Nagle's algorithm). Writes then share every message, disk write and transaction
  * at every replica, and barriers share a round. A call waits only if others are under way, or have
  * just ended.
+ *
+ * If the members are far apart, a call under way is travelling and costs nobody anything. Waiting for
+ * it would add a round trip, so a few calls go side by side.
  */
 import type { Clock } from '../ports.ts'
+import { ShortestTime } from '../shortest-time.ts'
 
 /** More would save little, and a group works on several such batches at a time. */
 const batchMax = 32
@@ -18,28 +22,47 @@ const waitMaxMs = 50
  */
 const delayShares = { writes: 0.5, barriers: 2 }
 const delayMaxMs = 25
+/**
+ * Members are far apart if none of the latest barriers was quicker than this. On one busy machine,
+ * some of so many are always quicker.
+ */
+const far = { barrierMs: 8, samples: 64, callsMax: 8 }
 
 type Batch = { readonly size: number; readonly begunAtMs: number; underWay: number }
 
-export class Batching {
+export function createBatchings(clock: Clock): Record<keyof typeof delayShares, Batching> {
+  const barrierMs = new ShortestTime(Infinity, far.samples)
+  return {
+    writes: new Batching(clock, 'writes', barrierMs),
+    barriers: new Batching(clock, 'barriers', barrierMs),
+  }
+}
+
+class Batching {
   readonly #clock: Clock
-  readonly #delayShare: number
+  readonly #kind: keyof typeof delayShares
+  readonly #barrierMs: ShortestTime
   readonly #waiting: (() => void)[] = []
   /** Begins the next batch. */
   #timer: { cancel(): void } | undefined
   #latest: Batch = { size: 0, begunAtMs: 0, underWay: 0 }
   /** When so many wait, everybody is back. */
   #callers = 0
+  /** The calls of all batches that have not ended. */
+  #underWay = 0
 
-  constructor(clock: Clock, kind: keyof typeof delayShares) {
+  constructor(clock: Clock, kind: keyof typeof delayShares, barrierMs: ShortestTime) {
     this.#clock = clock
-    this.#delayShare = delayShares[kind]
+    this.#kind = kind
+    this.#barrierMs = barrierMs
   }
 
   run<T>(call: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       const count = this.#waiting.push(() => this.#count(call).then(resolve, reject))
+      const mayOverlap = this.#barrierMs.value >= far.barrierMs && this.#underWay < far.callsMax
       if (count >= batchMax) this.#release()
+      else if (mayOverlap) queueMicrotask(() => this.#release())
       else if (this.#latest.underWay > 0) {
         if (count === 1) this.#releaseAfter(waitMaxMs)
       } else if (count === (this.#timer === undefined ? 1 : this.#callers)) {
@@ -54,15 +77,18 @@ export class Batching {
     try {
       return await call()
     } finally {
+      this.#underWay -= 1
       batch.underWay -= 1
-      if (batch === this.#latest && batch.underWay === 0) this.#ended(batch)
+      if (batch.underWay === 0) this.#ended(batch)
     }
   }
 
-  #ended({ size, begunAtMs }: Batch): void {
-    this.#callers = size + this.#waiting.length
-    const tookMs = this.#clock.nowMs() - begunAtMs
-    const delayMs = Math.min(delayMaxMs, Math.floor(this.#delayShare * tookMs))
+  #ended(batch: Batch): void {
+    const tookMs = this.#clock.nowMs() - batch.begunAtMs
+    if (this.#kind === 'barriers') this.#barrierMs.sample(tookMs)
+    if (batch !== this.#latest) return
+    this.#callers = batch.size + this.#waiting.length
+    const delayMs = Math.min(delayMaxMs, Math.floor(delayShares[this.#kind] * tookMs))
     if (this.#callers > 1 && delayMs > 0) this.#releaseAfter(delayMs)
     else this.#release()
   }
@@ -78,6 +104,7 @@ export class Batching {
     const size = this.#waiting.length
     if (size === 0) return
     this.#latest = { size, begunAtMs: this.#clock.nowMs(), underWay: size }
+    this.#underWay += size
     for (const begin of this.#waiting.splice(0)) begin()
   }
 }

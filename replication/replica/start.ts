@@ -16,7 +16,7 @@ import { dateOf } from '../state-machine/date.ts'
 import { type GroupClock, startGroupClock } from '../state-machine/group-clock.ts'
 import { oldestRolling, submitInGroupVersion } from '../state-machine/versions.ts'
 import { availabilityService, watchAvailability } from './availability.ts'
-import { Batching } from './batching.ts'
+import { createBatchings } from './batching.ts'
 import { type Engine, type EngineOptions, StopList } from './engine.ts'
 import { LastBarrier } from './last-barrier.ts'
 import { identityIn, seatsIn, tellMembers, withAdviceToForget } from './members.ts'
@@ -83,8 +83,7 @@ async function serve<Body extends { readonly type: string }, M>(
   const { log: ordered, stateMachine } = engine
   const transitions = new TransitionLog(ordered, pollClock, logger)
   stops.add(() => transitions.stop())
-  const writes = new Batching(systemClock, 'writes')
-  const barriers = new Batching(systemClock, 'barriers')
+  const { writes, barriers } = createBatchings(systemClock)
   /** It starts when this replica listens. */
   const time: { clock?: GroupClock } = {}
   const onTime = <T>(deadline: Deadline, work: () => Promise<T>): Promise<T> =>

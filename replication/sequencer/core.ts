@@ -48,6 +48,7 @@ import { advanceCatchUp, snapshotFetched } from './membership/catch-up.ts'
 import { enterGather } from './membership/gather.ts'
 import { forgetAnswers } from './membership/rebuild.ts'
 import { leaveWhenDone, canStop, start } from './membership/start-stop.ts'
+import { suspect } from './membership/suspicion.ts'
 import { createNode, type Node } from './node.ts'
 import { followLog, takeDelivered, takePeers } from './ready/deliver.ts'
 import { persisted, takeInstall, takePersist } from './ready/persist.ts'
@@ -80,6 +81,10 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
 
   receive(from: MemberId, message: SequencerMessage): void {
     if (!receiveMessage(this.#node, from, message)) this.#node.ignoredMessages += 1
+  }
+
+  suspect(member: MemberId): void {
+    suspect(this.#node, member)
   }
 
   propose({ id, payload }: { readonly id: ProposalId; readonly payload: Uint8Array }): void {

@@ -19,6 +19,7 @@ import {
 import { receiveRecover, receiveRecovered } from './membership/recovery.ts'
 import { startAbove } from './membership/start-stop.ts'
 import type { ViewState } from './membership/states.ts'
+import { refuteSuspicion } from './membership/suspicion.ts'
 import { type Node, updateProgress } from './node.ts'
 import { noteEntry, noteReader } from './ordering/streak.ts'
 import { interruptStreak } from './ordering/sole-sender.ts'
@@ -117,6 +118,7 @@ function receiveHeader(node: Node, header: Header): boolean {
   if (order < 0) sendCurrentView(node, viewState, sender)
   if (order !== 0 || incarnationIn(viewState.view, sender) !== header.incarnation) return false
   viewState.peers.hear(header, node.now)
+  refuteSuspicion(node, header)
   return true
 }
 

@@ -180,11 +180,13 @@ function nameOf(ids: readonly MemberId[]): string {
  * stable. If there is a sole sender, it is enough that this one stays busy until then.
  */
 export function activityOf(node: Node): Activity {
-  const { config, now, self, state } = node
+  const { config, joinTable, now, self, state } = node
   if (state.kind !== 'operational') return 'busy'
   const { highestSeen, peers, stableUpTo, streak } = state.viewState
   const lateTicks = ticksOf(1.5 * config.heartbeatMs, config)
-  const hearsAll = peers.all.every((peer) => peers.isHeard(peer, now, lateTicks))
+  const hearsAll = peers.all.every(
+    (peer) => peers.isHeard(peer, now, lateTicks) && !joinTable.isSuspected(peer.id),
+  )
   const isDone = stableUpTo >= highestSeen && !streak.hasUnreported
   const isOthersWork = (soleSender(node, state.viewState) ?? self) !== self
   return hearsAll && (isDone || isOthersWork) ? 'idle' : 'busy'

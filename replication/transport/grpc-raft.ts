@@ -24,7 +24,6 @@ export async function openRaft(
   { raft }: RaftConfig,
 ): Promise<Protocol<Stamped<RaftMessage>>> {
   const random = seededRandom(randomInt(0x1_0000_0000))
-  let core: RaftCore | undefined
   let asking: { stop(): void } | undefined
   const transport = new GrpcPeers({
     self: self.id,
@@ -32,11 +31,10 @@ export async function openRaft(
     group,
     secret: config.clusterSecret,
     logger,
-    onDisconnected: (member) => core?.disconnected(member),
     loss: { share: config.datagramLoss, random },
   })
-  const createCore = (durable: DurableState): RaftCore => {
-    core = new RaftCore({
+  const createCore = (durable: DurableState): RaftCore =>
+    new RaftCore({
       self: self.id,
       members,
       newDisk: asDisk(randomInt(1, 2 ** 48 - 1)),
@@ -46,8 +44,6 @@ export async function openRaft(
       durable,
       options: raftOptionsFrom({ tickMs, ...raft }),
     })
-    return core
-  }
   return {
     ...stampedMessages(raftCodec, raftGist),
     transport: {
@@ -55,6 +51,7 @@ export async function openRaft(
       broadcast: (message) => transport.broadcast(message),
       setPeers: (peers) => transport.setPeers(peers),
       onMessage: (receive) => transport.onMessage(receive),
+      onSuspect: (suspect) => transport.onSuspect(suspect),
       close: () => {
         asking?.stop()
         return transport.close()

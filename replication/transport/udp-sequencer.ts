@@ -17,6 +17,7 @@ import { type CounterRow, showCounters, udpCounterRows } from './udp/reporting.t
 import { UdpTransport } from './udp/udp.ts'
 import type { Member } from '../../common/host-port.ts'
 import { askForEpochs } from './ask-for-epochs.ts'
+import { IdleConnections } from './refusals.ts'
 
 /** Not shorter, because each tick wakes the process, and one machine may run all members. */
 const tickMs = 10
@@ -43,6 +44,7 @@ export async function openSequencer(
   const cluster = clusterIdOf(group)
   const random = seededRandom(randomInt(2 ** 32))
   const transport = await openTransport(cluster, context, sequencer, random)
+  const connections = new IdleConnections({ group, secret: context.config.clusterSecret })
   let core: SequencerCore | undefined
   let asking: { stop(): void } | undefined
   const repairCounters = () => core?.node.repairCounters ?? zeroRepairCounters()
@@ -51,9 +53,14 @@ export async function openSequencer(
     transport: {
       send: (to, message) => transport.send(to, message),
       broadcast: (message) => transport.broadcast(message),
-      setPeers: (peers) => transport.setPeers(peers.map(withUdpAddress)),
+      setPeers: (peers) => {
+        transport.setPeers(peers.map(withUdpAddress))
+        connections.setPeers(peers)
+      },
       onMessage: (receive) => transport.onMessage(receive),
+      onSuspect: (suspect) => connections.onSuspect(suspect),
       close: () => {
+        connections.close()
         asking?.stop()
         return transport.close()
       },

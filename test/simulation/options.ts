@@ -43,6 +43,10 @@ export type SimulationOptions = {
   readonly isIdentified: boolean
   /** Mean time until a member or a spare runs on a disk of another group. 0: never. */
   readonly strangerEveryMs: number
+  /** The share of the other members that get a hint after a crash. */
+  readonly trueHintShare: number
+  /** Mean time between hints about a member that may well be running. 0: never. */
+  readonly falseHintEveryMs: number
   /** The share of partitions that only cut single links in one direction. */
   readonly oneWayShare: number
   /** The longest duration of a partition, a crash or a pause. */
@@ -113,6 +117,8 @@ export function drawOptions(random: Random, limits: DrawLimits): SimulationOptio
     haltEveryMs: administers && operations % 3 === 0 ? Math.ceil(safetyMs / 8) : 0,
     isIdentified: operations % 4 !== 0,
     strangerEveryMs: operations % 2 === 1 ? Math.ceil(safetyMs / 6) : 0,
+    trueHintShare: [0, 0.6, 1][safetyMs % 3] ?? 0,
+    falseHintEveryMs: safetyMs % 5 < 2 ? Math.ceil(safetyMs / 20) : 0,
     oneWayShare: pick(0, 0.5, 1),
     faultMaxMs: pick(300, 1_500, 4_000),
     crashAllShare: pick(0, 0.1, 0.4),

@@ -11,6 +11,7 @@ import { EventQueue } from './event-queue.ts'
 import { CheckFailed, require } from './failure.ts'
 import { Faults } from './faults.ts'
 import { Halts } from './halts.ts'
+import { Hints } from './hints.ts'
 import { identified } from './identity/identified.ts'
 import { Strangers } from './identity/strangers.ts'
 import { Ledger } from './ledger.ts'
@@ -52,6 +53,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
   readonly #faults: Faults
   readonly #operator: Operator
   readonly #halts: Halts<Core>
+  readonly #hints: Hints
   readonly #strangers: Strangers<M, Core>
   readonly #checks: readonly SimulationCheck<M, Core>[]
   readonly #trace: ((line: string) => void) | undefined
@@ -126,6 +128,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
       environmentOf: (id, random) => this.#environmentOf(id, random),
       simulate: runSimulation,
     })
+    this.#hints = new Hints({ ...shared, random: stream(), members })
     this.#checks = [...protocol.createChecks(), this.#halts]
   }
 
@@ -142,6 +145,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
       this.#operator.start()
       this.#halts.start()
       this.#strangers.start()
+      this.#hints.start()
       this.#runUntil(this.options.safetyMs, () => false)
       this.#heal()
     } catch (error) {
@@ -163,6 +167,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
     this.#operator.windUp()
     this.#halts.heal()
     this.#strangers.end()
+    this.#hints.end()
     const healed = this.#faults.heal(liveness.needs)
     this.#workload.windUp(healed)
     const caughtUp = (): boolean =>
@@ -283,6 +288,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
     this.#mix(step.kind.length * 16 + step.member)
     this.#mix(Math.floor(this.nowMs * 1_000))
     if (step.kind === 'installed') this.#installs += 1
+    if (step.kind === 'crash') this.#hints.crashed(step.member)
     if (step.kind === 'installed' || step.kind === 'start') {
       this.#ledger.requirePrefix(step.member, this.members[step.member]?.applied ?? [])
     }
@@ -336,6 +342,7 @@ class Simulation<M, Core extends ProtocolCore<M>> implements World<Core> {
       actionsRefused: this.#operator.actionsRefused,
       pauses: this.#faults.pauses,
       halts: this.#halts.count,
+      hints: this.#hints.count,
       strangers: this.#strangers.count,
       partitions: this.#faults.partitions,
       appliedIndexMax: this.#ledger.order.length,

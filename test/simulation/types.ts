@@ -109,6 +109,7 @@ export type Step = {
     | 'start'
     | 'tick'
     | 'receive'
+    | 'suspect'
     | 'propose'
     | 'barrier'
     | 'abandon'
@@ -226,6 +227,7 @@ export type SimulationStatistics = {
   readonly actionsRefused: number
   readonly pauses: number
   readonly halts: number
+  readonly hints: number
   readonly strangers: number
   readonly partitions: number
   readonly appliedIndexMax: number

@@ -7,6 +7,7 @@ import { hasSeat } from '../membership/configuration.ts'
 import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from '../roles.ts'
 import { mayLead } from '../membership/seats.ts'
 import { patienceOf } from './patience.ts'
+import { giveWay, takeTurn } from './succession.ts'
 import { lastEntry, type Raft, type Votes } from '../state.ts'
 import {
   asTerm,
@@ -20,9 +21,15 @@ import {
 /** A tick of a member that does not lead. */
 export function tickElection(raft: Raft): void {
   raft.electionElapsed += 1
+  campaignInTurn(raft)
   if (raft.electionElapsed < raft.electionTimeout + patienceOf(raft)) return
   if (mayCampaign(raft)) askForPreVotes(raft)
   else becomeFollower(raft, raft.term, undefined, { restartTimer: true })
+}
+
+/** While the leader is suspected, without waiting for the election timeout. */
+export function campaignInTurn(raft: Raft): void {
+  if (takeTurn(raft) && mayCampaign(raft)) askForPreVotes(raft)
 }
 
 /** A member that is about to stop, or is installing a snapshot, should not lead. */
@@ -67,13 +74,14 @@ export function receiveTimeoutNow(raft: Raft, from: MemberId): void {
   if (raft.leader === from && mayCampaign(raft)) campaign(raft, true)
 }
 
-/** A reply promises nothing and changes nothing here, so it leaves at once. */
+/** A reply promises nothing, so it leaves at once. */
 export function receivePreVote(raft: Raft, sender: Sender, message: PreVote): void {
   const from = sender.id
   const free =
     message.term > raft.term ||
     (message.term === raft.term && raft.leader === undefined && mayVoteFor(raft, from))
   const granted = free && !hearsLeader(raft) && raft.log.isUpToDate(message)
+  if (granted) giveWay(raft, from)
   const term = granted ? message.term : raft.term
   const seated = isSeated(raft, sender)
   const reply: PreVoteReply = { kind: 'preVoteReply', term, granted, seated }

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { memberId } from '../../../common/member.ts'
 import type { Group } from '../testing/group.ts'
 import { groupOfFive, live } from '../testing/openings.ts'
 
@@ -44,9 +43,9 @@ describe('a silent leader', () => {
   it.each([
     [0, false],
     [4, true],
-  ])('whose followers lose the stream from member %i goes on leading: %s', (lost, leads) => {
+  ])('whose followers suspect member %i goes on leading: %s', (lost, leads) => {
     const group = groupWithLateLeader()
-    for (const id of followers) group.core(id).disconnected(memberId(lost))
+    for (const id of followers) group.suspect(id, lost)
     expect(stallLeader(group, 70)).toBe(leads)
   })
 })

@@ -5,7 +5,6 @@
  *
  * No invariant of safety depends on a timeout. For progress it is enough that patience is bounded.
  */
-import type { MemberId } from '../../../common/member.ts'
 import type { Raft } from '../state.ts'
 
 /** A leader that rests is woken after so many heartbeat intervals (status.ts). That is not late. */
@@ -33,9 +32,4 @@ export function noteDelay(raft: Raft): void {
 
 export function tickPatience(raft: Raft): void {
   if (raft.patienceTicks > 0 && raft.now % FADES_EVERY_TICKS === 0) raft.patienceTicks -= 1
-}
-
-/** A leader whose connection has closed is not merely slow. */
-export function noteDisconnected(raft: Raft, member: MemberId): void {
-  if (member === raft.leader) raft.patienceTicks = 0
 }

@@ -134,7 +134,7 @@ describe('membership changes', () => {
       live(group, 15)
       group.crash(0)
       group.heal()
-      live(group, 200)
+      live(group, 300)
       const leader = [1, 2].find((id) => group.core(id).state.role.kind === 'leader') ?? -1
       expect(seatsAt(group, leader)).toHaveLength(3)
       group.administer(leader, { kind: 'add', member: addressOf(memberId(3)), learner: false })

@@ -160,7 +160,12 @@ export class Group {
     const member = this.member(id)
     member.core = undefined
     member.writing = undefined
-    for (const { core } of this.members) core?.disconnected(member.id)
+  }
+
+  /** Member `id` gets the hint that `member` has died. */
+  suspect(id: number, member: number): void {
+    this.core(id).suspect(this.member(member).id)
+    this.#pump(this.member(id))
   }
 
   tick(id: number, times = 1): void {

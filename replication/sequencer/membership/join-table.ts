@@ -10,6 +10,8 @@ export class JoinTable {
     MemberId,
     { readonly incarnation: Incarnation; readonly tick: number }
   >()
+  /** They count as not heard, until their next datagram (suspicion.ts). */
+  readonly #suspected = new Set<MemberId>()
   #groupExists = false
   #highestViewNumber = 0
 
@@ -38,12 +40,24 @@ export class JoinTable {
   /** A datagram has come from the member itself, in its current incarnation. */
   hear(member: MemberId, incarnation: Incarnation, now: number): void {
     this.#heard.set(member, { incarnation, tick: now })
+    this.#suspected.delete(member)
+  }
+
+  /** True if that is news. */
+  suspect(member: MemberId): boolean {
+    if (!this.#heard.has(member) || this.#suspected.has(member)) return false
+    this.#suspected.add(member)
+    return true
+  }
+
+  isSuspected(member: MemberId): boolean {
+    return this.#suspected.has(member)
   }
 
   /** Members heard lately. */
   heard(now: number, timeoutTicks: number): ViewMember[] {
     return [...this.#heard]
-      .filter(([id, { tick }]) => id !== this.#self && now - tick <= timeoutTicks)
+      .filter(([id, { tick }]) => this.#counts(id) && now - tick <= timeoutTicks)
       .map(([id, { incarnation }]) => ({ id, incarnation }))
       .sort((a, b) => a.id - b.id)
   }
@@ -52,7 +66,7 @@ export class JoinTable {
   heardMask(voters: readonly MemberId[], now: number, timeoutTicks: number): number {
     let mask = 0
     for (const [id, { tick }] of this.#heard) {
-      if (id !== this.#self && now - tick <= timeoutTicks) mask |= 1 << voters.indexOf(id)
+      if (this.#counts(id) && now - tick <= timeoutTicks) mask |= 1 << voters.indexOf(id)
     }
     return mask
   }
@@ -102,6 +116,10 @@ export class JoinTable {
       .map(({ record }) => record)
       .filter(({ member, incarnation }) => incarnation === this.incarnationOf(member))
       .sort((a, b) => a.member - b.member)
+  }
+
+  #counts(member: MemberId): boolean {
+    return member !== this.#self && !this.#suspected.has(member)
   }
 }
 

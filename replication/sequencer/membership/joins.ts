@@ -38,9 +38,12 @@ export function conditionOf(node: Node): MemberCondition {
 
 /** So far behind that the others should not wait for this member. */
 export function isLagging(node: Node): boolean {
-  const { config, hardState, isCaughtUp, log, reportedStableUpTo } = node
+  const { config, delivery, hardState, isCaughtUp, log, reportedStableUpTo, state } = node
   const lagMaxEntries = isCaughtUp ? 2 * config.joinLagMaxEntries : config.joinLagMaxEntries
   if (reportedStableUpTo - log.receivedUpTo > lagMaxEntries) return true
+  // While it applies what it has fetched, it would be slow to answer a proposal and to take its turn.
+  const hasFetched = state.kind === 'gather' && state.catchUp !== undefined
+  if (hasFetched && delivery.backlogEntries > 2 * lagMaxEntries) return true
   // Gathering members order nothing new, so they can wait for a member that misses more.
   return recentJoins(node).some(({ installed, receivedUpTo }) => {
     const isBase = compareViewIds(installed, hardState.installed?.id) >= 0

@@ -17,6 +17,7 @@ import {
 import type { JoinPart, JoinRecord } from '../wire/message.ts'
 import { type Candidate, chooseMembers } from './choose-members.ts'
 import { isSuperseded, recentJoins } from './joins.ts'
+import { suspectedByQuorum } from './suspicion.ts'
 import { abandonProposal, enterState } from './transitions.ts'
 import { type Operational, viewOf, type ViewState } from './states.ts'
 import { maskOf, votersIn } from '../configuration.ts'
@@ -63,6 +64,11 @@ export function tickOperational(node: Node, { viewState }: Operational): void {
   const silent = peers.all.find((peer) => !peers.isHeard(peer, now, failureTimeoutTicks))
   if (silent !== undefined) {
     node.returnToGather(`member ${silent.id} was not heard for ${config.failureTimeoutMs} ms`)
+    return
+  }
+  const suspected = suspectedByQuorum(node, viewState)
+  if (suspected !== undefined) {
+    node.returnToGather(`member ${suspected} refuses connections`)
     return
   }
   const larger = largerView(node, viewState)

@@ -55,19 +55,18 @@ describe('a barrier round', () => {
     expect(barriers.takePassed(0)).toBeUndefined()
   })
 
-  it('does not accept more barriers: those that arrive meanwhile share the next round', () => {
+  it('does not accept more barriers: up to four rounds overlap, and then barriers share one', () => {
     const { barriers, answer } = create(1)
-    barriers.add(id(1))
-    barriers.begin(0 as GlobalSequence, 1)
-    barriers.add(id(2))
-    barriers.add(id(3))
-    expect(barriers.begin(0 as GlobalSequence, 1)).toBeUndefined()
-    answer(1, 1, 0)
-    expect(barriers.takePassed(0)?.ids).toEqual([1])
-    expect(barriers.begin(0 as GlobalSequence, 1)).toBe(2)
-    expect(barriers.size).toBe(2)
-    answer(1, 2, 4)
-    expect(barriers.takePassed(0)).toEqual({ ids: [2, 3], highest: 4 })
+    const begun = [1, 2, 3, 4, 5, 6].map((n) => {
+      barriers.add(id(n))
+      return barriers.begin(0 as GlobalSequence, 1)
+    })
+    expect(begun).toEqual([1, 2, 3, 4, undefined, undefined])
+    answer(1, 2, 3)
+    const passed = [1, 2, 3].map(() => barriers.takePassed(0))
+    expect(passed).toEqual([{ ids: [1], highest: 3 }, { ids: [2], highest: 3 }, undefined])
+    expect(barriers.begin(0 as GlobalSequence, 1)).toBe(5)
+    expect(barriers.size).toBe(4)
   })
 
   it('repeats its question to silent members, and ends if all its barriers are abandoned', () => {

@@ -4,7 +4,8 @@
  *
  * Rule: under a fresh round number, ask other members of the view for their receivedUpTo. With Q
  * answers, this member's own included, wait until the highest of them is applied here, then read.
- * Barriers that arrive meanwhile share the next round.
+ * Barriers that arrive meanwhile need a later round. A few rounds overlap, and an answer also counts
+ * for all earlier ones, because it was given after they began.
  *
  * Why Q answers are enough: an acknowledged write was delivered, so its entry was stable. Either Q
  * members had reported it in this view, and any Q that answer *after* the barrier began include one
@@ -12,7 +13,7 @@
  * has. A member that has promised a higher view does not answer any more; so once a higher view
  * acknowledges writes, fewer than Q members are left to answer in this one. An answer names the
  * asker's round and incarnation, because one to an earlier round may be too low. A change of view
- * restarts the round.
+ * restarts the rounds.
  */
 import { backoff } from '../../../common/backoff.ts'
 import type { MemberId } from '../../../common/member.ts'
@@ -20,6 +21,8 @@ import type { BarrierId } from '../../protocol.ts'
 import { ShortestTime } from '../../shortest-time.ts'
 import { type GlobalSequence, higher, type Incarnation } from '../view.ts'
 import type { BarrierAnswerPart } from '../wire/message.ts'
+
+const roundsMax = 4
 
 type Round = {
   readonly number: number
@@ -49,7 +52,8 @@ export class Barriers {
   readonly #shortestTicks: ShortestTime
   /** For the next round. */
   #waiting = new Set<BarrierId>()
-  #round: Round | undefined
+  /** In progress, the oldest first. */
+  #rounds: Round[] = []
   #lastNumber = 0
 
   constructor(options: BarriersOptions) {
@@ -62,7 +66,7 @@ export class Barriers {
   }
 
   get size(): number {
-    return this.#waiting.size + (this.#round?.waiting.size ?? 0)
+    return this.#rounds.reduce((size, { waiting }) => size + waiting.size, this.#waiting.size)
   }
 
   add(id: BarrierId): void {
@@ -71,26 +75,26 @@ export class Barriers {
 
   abandon(id: BarrierId): void {
     this.#waiting.delete(id)
-    this.#round?.waiting.delete(id)
+    for (const { waiting } of this.#rounds) waiting.delete(id)
   }
 
-  /** The member has left the view. The round begins again in the next one. */
+  /** The member has left the view. The rounds begin again in the next one. */
   restart(): void {
     this.#waiting = new Set(this.removeAll())
   }
 
   removeAll(): BarrierId[] {
-    const ids = [...(this.#round?.waiting ?? []), ...this.#waiting]
-    this.#round = undefined
+    const ids = [...this.#rounds.flatMap(({ waiting }) => [...waiting]), ...this.#waiting]
+    this.#rounds = []
     this.#waiting = new Set()
     return ids
   }
 
-  /** Begins a round if barriers wait and none is in progress. Returns its number. */
+  /** Begins a round if barriers wait and not too many are in progress. Returns its number. */
   begin(receivedUpTo: GlobalSequence, now: number): number | undefined {
-    if (this.#round !== undefined || this.#waiting.size === 0) return undefined
+    if (this.#rounds.length >= roundsMax || this.#waiting.size === 0) return undefined
     this.#lastNumber += 1
-    this.#round = {
+    this.#rounds.push({
       number: this.#lastNumber,
       sinceTick: now,
       waiting: this.#waiting,
@@ -98,24 +102,25 @@ export class Barriers {
       highest: receivedUpTo,
       askAgainTick: now + this.#shortestTicks.value + this.#options.askAgainMinTicks,
       attempts: 1,
-    }
+    })
     this.#waiting = new Set()
     return this.#lastNumber
   }
 
   answer(from: MemberId, answer: BarrierAnswerPart): void {
-    const round = this.#round
-    if (round === undefined || answer.round !== round.number) return
     if (answer.incarnation !== this.#options.incarnation()) return
-    round.answered.add(from)
-    round.highest = higher(round.highest, answer.highest)
+    for (const round of this.#rounds) {
+      if (answer.round < round.number) return
+      round.answered.add(from)
+      round.highest = higher(round.highest, answer.highest)
+    }
   }
 
-  /** Ends the round if it has enough answers. */
+  /** Ends the oldest round if it has enough answers. */
   takePassed(now: number): PassedRound | undefined {
-    const round = this.#round
+    const [round] = this.#rounds
     if (round === undefined || round.answered.size < this.answersNeeded) return undefined
-    this.#round = undefined
+    this.#rounds.shift()
     this.#shortestTicks.sample(now - round.sinceTick)
     return { ids: [...round.waiting], highest: round.highest }
   }
@@ -125,17 +130,17 @@ export class Barriers {
     others: readonly MemberId[],
     now: number,
   ): { readonly round: number; readonly to: readonly MemberId[] } | undefined {
-    const round = this.#round
+    const [round] = this.#rounds
     if (round === undefined || now < round.askAgainTick) return undefined
     if (round.waiting.size === 0) {
       // All its barriers were abandoned.
-      this.#round = undefined
+      this.#rounds.shift()
       return undefined
     }
     const { askAgainMinTicks, askAgainMaxTicks } = this.#options
     const waitTicks = backoff(round.attempts, { first: askAgainMinTicks, max: askAgainMaxTicks })
     round.attempts += 1
     round.askAgainTick = now + this.#shortestTicks.value + waitTicks
-    return { round: round.number, to: others.filter((id) => !round.answered.has(id)) }
+    return { round: this.#lastNumber, to: others.filter((id) => !round.answered.has(id)) }
   }
 }

@@ -47,10 +47,11 @@ export function takeBarriers(node: Node): PassedBarrier[] {
         : peers.heardLast(barriers.answersNeeded, round)
     for (const to of recipients) outbox.send(to, [{ kind: 'barrierAsk', round }])
   }
-  const passed = barriers.takePassed(now)
-  if (passed === undefined) return []
-  const index = logIndexOf(passed.highest)
-  return passed.ids.map((id) => ({ id, index }))
+  const passed: PassedBarrier[] = []
+  for (let one = barriers.takePassed(now); one !== undefined; one = barriers.takePassed(now)) {
+    for (const id of one.ids) passed.push({ id, index: logIndexOf(one.highest) })
+  }
+  return passed
 }
 
 export function takeSend(node: Node): readonly Outgoing<SequencerMessage>[] {

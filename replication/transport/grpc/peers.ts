@@ -20,6 +20,7 @@ import { handshakeProblem } from '../../../platform/rpc/errors.ts'
 import type { RpcService } from '../../../platform/rpc/authorization.ts'
 import { Warnings } from '../../../platform/observability/warnings.ts'
 import type { Transport } from '../../ports.ts'
+import { probeForRefusal } from '../refusals.ts'
 import { unpackFrame } from './frame.ts'
 import { PeerLink } from './peer-link.ts'
 import { PeerLinks } from './peer-links.ts'
@@ -56,8 +57,6 @@ export type GrpcPeersOptions = {
   readonly queueMaxBytes?: number
   /** How long the stream to a member that is no peer stays open after the last message. */
   readonly strangerIdleMs?: number
-  /** The stream from this member has ended, as it does when its process dies. */
-  readonly onDisconnected?: (member: MemberId) => void
   /** For drills: drops this share of the messages. */
   readonly loss?: { readonly share: number; readonly random: Random }
 }
@@ -78,6 +77,7 @@ export class GrpcPeers implements Transport {
   readonly #incoming = new Map<MemberId, EndStream>()
   readonly #warnings: Warnings
   #receive: Receive | undefined
+  #suspect: ((member: MemberId) => void) | undefined
   #closed = false
 
   constructor(options: GrpcPeersOptions) {
@@ -114,6 +114,10 @@ export class GrpcPeers implements Transport {
 
   onMessage(receive: Receive): void {
     this.#receive = receive
+  }
+
+  onSuspect(suspect: (member: MemberId) => void): void {
+    this.#suspect = suspect
   }
 
   async close(): Promise<void> {
@@ -177,7 +181,7 @@ export class GrpcPeers implements Transport {
     const forget = (): void => {
       if (this.#incoming.get(from) !== end) return
       this.#incoming.delete(from)
-      this.#options.onDisconnected?.(from)
+      probeForRefusal(address, () => this.#suspect?.(from))
     }
     call.on('data', (frame: Buffer) => {
       if (open) this.#take(from, frame, end)

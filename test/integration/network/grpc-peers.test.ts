@@ -91,17 +91,6 @@ describe('gRPC peer transport', () => {
     await eventually(() => expect(c.received).toEqual([{ from: 1, text: 'to all' }]))
   })
 
-  it('tells when the stream from a peer has ended', async () => {
-    const members = await membersOf(2)
-    const gone: number[] = []
-    const first = await open(members, 0, { onDisconnected: (id) => gone.push(id) })
-    const second = await open(members, 1)
-    await connect(second, { station: first, id: 0 })
-    gone.length = 0
-    await second.peers.close()
-    await eventually(() => expect(gone).toContain(1))
-  })
-
   it('carries empty and large messages', async () => {
     const members = await membersOf(2)
     const [a, b] = await Promise.all([open(members, 0), open(members, 1)])

@@ -171,6 +171,13 @@ export class SimulatedMember<M, Core extends ProtocolCore<M>> implements MemberV
     })
   }
 
+  suspect(member: MemberId): void {
+    this.#life.arrive(() => {
+      this.#environment.trace?.(`${this.id} suspects ${member}`)
+      this.#input('suspect', (core) => core.suspect?.(member))
+    })
+  }
+
   /** Why the member refuses calls. Undefined if it takes them. */
   unavailableReason(): string | undefined {
     if (this.state === 'crashed') return 'connection refused'
