@@ -128,6 +128,11 @@ export class CallStream {
     })
   }
 
+  /** Connects ahead of the first call. */
+  open(): void {
+    this.#open ??= this.#openStream('')
+  }
+
   /**
    * Closes the stream if no answer has arrived since `sinceMs` (of performance.now()). The replica
    * hangs. If the stream stayed open, it would run all waiting calls when it continues.

@@ -492,3 +492,29 @@ it('carries the request id', async () => {
     text: expect.stringMatching(/^[0-9a-f-]{36}$/),
   })
 })
+
+describe('the connections of a failover', () => {
+  async function groupOfThree() {
+    const servers = await Promise.all(['a', 'b', 'c'].map((name) => serve(heardBy(name))))
+    const wires = await Promise.all(servers.slice(1).map(({ port }) => wire(port)))
+    const client = connect([servers[0]?.port ?? 0, ...wires.map(({ port }) => port)])
+    const say = async () => (await client.call('Say', { text: '' }, within(60_000))).heardBy
+    return { servers, say, connections: () => wires.map(({ open }) => open.size) }
+  }
+
+  it('a client whose replica has died connects only to the next one', async () => {
+    const { servers, say, connections } = await groupOfThree()
+    await say()
+    await servers[0]?.close(0)
+    expect([await say(), await say()]).toEqual(['b', 'b'])
+    expect(connections()).toEqual([1, 0])
+  })
+
+  it('a busy client is connected to the next one already', async () => {
+    const { say, connections } = await groupOfThree()
+    await eventually(async () => {
+      expect(await Promise.all(Array.from({ length: 20 }, say))).toEqual(Array(20).fill('a'))
+      expect(connections()).toEqual([1, 0])
+    })
+  })
+})

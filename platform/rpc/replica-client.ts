@@ -140,11 +140,6 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
     connections.suspect()
   }
 
-  function failed(replica: Replica, reason: string, requestId: string | undefined): void {
-    replicas.failed(replica, reason, requestId)
-    suspect()
-  }
-
   async function attempt(
     replica: Replica,
     method: MethodDefinition<unknown, unknown>,
@@ -170,20 +165,26 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
     switch (outcome.kind) {
       case 'reply':
         replicas.succeeded(replica, requestId)
+        if (!isClosed) connections.prepareFailoverFrom(replica)
         return { kind: 'reply', reply: outcome.reply }
       case 'refused': {
         // A replica that is overloaded, or refuses this one call until an upgrade, is still healthy.
         const error = outcome.error.details.notServed ? awaitsUpgrade(outcome.error) : outcome.error
         const isOfCall = error.details.awaitsUpgrade === true || error.details.isOtherPart === true
         const isDown = error.code === 'UNAVAILABLE' && !isOfCall
-        if (isDown) failed(replica, error.message, requestId)
-        else replicas.succeeded(replica, requestId)
+        if (isDown) {
+          replicas.failed(replica, error.message, requestId)
+          suspect()
+        } else replicas.succeeded(replica, requestId)
         return { kind: 'failed', error, weight: weights.ownReason }
       }
       case 'failed':
         return { kind: 'failed', error: outcome.error, weight: weights.noConnection }
       case 'disconnected':
-        failed(replica, outcome.error.message, requestId)
+        replicas.failed(replica, outcome.error.message, requestId)
+        // If all servers connected to all replicas now, that would slow down the failover. Should the
+        // next replica be silent or refuse, they do so then.
+        if (!replicas.hasHealthy) suspect()
         return { kind: 'failed', error: outcome.error, weight: weights.noConnection }
       case 'timeout': {
         // One that has lately answered other calls is busy. With more such calls it counts as slow.

@@ -90,6 +90,10 @@ export class Replicas {
     this.#replicas = replicas
   }
 
+  get hasHealthy(): boolean {
+    return this.#replicas.some(({ isHealthy }) => isHealthy)
+  }
+
   at(index: number): Replica {
     const replica = this.#find(index)
     assert(replica !== undefined, `the group has a replica at ${index}`)

@@ -55,12 +55,16 @@ const closingUnused = { 'grpc.client_idle_timeout_ms': 15_000 }
  */
 const wideWindow = { 'grpc-node.flow_control_window': MESSAGE_MAX_BYTES }
 
+/** A client with so many replies in this time connects to a second replica. An idle one does not. */
+const BUSY = { replies: 20, withinMs: 5_000 }
+
 export class ReplicaConnections {
   readonly #options: Options
   readonly #watch: MemberWatch | undefined
   #present: readonly Connection[] = []
   /** Calls are still open at them, and may well succeed. */
   readonly #removed = new Set<Connection>()
+  #replies = { count: 0, sinceMs: performance.now() }
 
   constructor(options: Options) {
     this.#options = options
@@ -94,6 +98,21 @@ export class ReplicaConnections {
   /** A call has met trouble. Perhaps the group has changed. */
   suspect(): void {
     this.#watch?.suspect()
+  }
+
+  /**
+   * Call this after a reply. A busy client connects to the replica that it would turn to next.
+   * Otherwise that one would get the handshakes of all servers just when it must take over.
+   */
+  prepareFailoverFrom({ index }: Replica): void {
+    const replies = this.#replies
+    replies.count += 1
+    if (replies.count < BUSY.replies) return
+    const sinceMs = performance.now()
+    this.#replies = { count: 0, sinceMs }
+    if (sinceMs - replies.sinceMs > BUSY.withinMs) return
+    const next = this.#options.replicas.choose(new Set([index]))
+    if (next?.isHealthy) this.at(next.index).stream.open()
   }
 
   /** Call this when a call has ended. */

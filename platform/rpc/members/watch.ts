@@ -171,7 +171,10 @@ class Follower {
     })
     // A replica answers within a second of a change. If it has not, it may be gone itself.
     const again = suspected.then(() => this.#pause(SEARCH_EVERY_MS))
-    return this.#believed((await Promise.race([held, again])) ?? (await this.#ask(from)))
+    const answer = (await Promise.race([held, again])) ?? (await this.#ask(from))
+    // The others are busy with the failover, and a search needs a new connection to each of them.
+    if (answer === 'silent') await this.#pause(SEARCH_EVERY_MS * (0.5 + Math.random() / 2))
+    return this.#believed(answer)
   }
 
   async #search(): Promise<Told | undefined> {
