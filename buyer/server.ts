@@ -7,6 +7,7 @@ import { startMembership } from '../integrations/consortium/membership.ts'
 import { startMail } from '../integrations/mail/start.ts'
 import { connectToLedger } from '../payment-soap/ledger-client.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
+import { isRefused } from '../platform/refused.ts'
 import { write } from '../platform/terminal/style.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
 import { readRecipients } from '../roles/server/order-bodies.ts'
@@ -92,6 +93,10 @@ const ports: Ports = {
   ...(config.paymentProvider === 'mock' && {
     isPaymentDown: watchAvailability(watched.payments, clock),
   }),
+  async hasDied(claimedBy) {
+    const address = config.buyerServers.find((_, index) => claimedBy.startsWith(`buyer-${index}/`))
+    return address !== undefined && (await isRefused(address))
+  },
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),
   boughtTogether: createBoughtTogether(groups.products),
   tellOperator: (purchaseId, details) =>

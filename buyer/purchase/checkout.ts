@@ -96,6 +96,8 @@ export function createCheckout(options: CheckoutOptions): Checkout {
       slots.release(address)
       permit.end()
     }
+    // The first step needs the answer, which can travel while the purchase is opened.
+    if (card !== undefined) void ports.isPaymentDown?.()
     const { purchase, replayed } = await track(openUnlessOutage(request)).catch(
       (error: unknown) => {
         release()

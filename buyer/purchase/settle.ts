@@ -49,6 +49,8 @@ export async function settle(options: SettleOptions): Promise<Purchase | undefin
   // A repeated request gets the purchase as the first one opened it, with the first one's claim.
   let claimed = purchase.claimedBy === claimedBy ? purchase : undefined
   let isEarly = claimed === undefined
+  let isFirstDead = false
+  if (isEarly) void options.ports.hasDied?.(purchase.claimedBy).then((died) => (isFirstDead = died))
   let pollMs = FIRST_POLL_MS
   const idleMsOf = idleTimer(options)
   for (;;) {
@@ -63,7 +65,9 @@ export async function settle(options: SettleOptions): Promise<Purchase | undefin
       return current
     let dueInMs = Infinity
     if (current !== undefined && mayPay(current, options)) {
-      dueInMs = (isEarly ? RETRY_TAKES_OVER_MS : MAY_HAVE_EXPIRED_MS) - idleMsOf(current)
+      const isOrphaned = isFirstDead && current.claimedBy === purchase.claimedBy
+      const earlyMs = isOrphaned ? 0 : RETRY_TAKES_OVER_MS
+      dueInMs = (isEarly ? earlyMs : MAY_HAVE_EXPIRED_MS) - idleMsOf(current)
       if (dueInMs <= 0) {
         claimed = await takeOver(current, isEarly, options)
         isEarly = false

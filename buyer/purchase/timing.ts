@@ -10,7 +10,10 @@
  * steps of about 5 s. This lies between two of them, so it always ends with the second one.
  */
 export const CLAIM_SECONDS = 8
-/** A repeated request takes the claim, once, if the purchase has not moved for this long. */
+/**
+ * A repeated request takes the claim, once, if the purchase has not moved for this long. If the first
+ * server refuses connections, it does not wait.
+ */
 export const RETRY_TAKES_OVER_MS = 500
 /**
  * Other servers take over a purchase that has not moved for this long. That is a whole step after

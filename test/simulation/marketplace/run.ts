@@ -367,7 +367,7 @@ async function buy(world: World, { index, n, request }: Buying, told: Told[]): P
       claimedBy,
       card: hosted ? undefined : card,
       permit: { queue, end: () => undefined },
-      ports: world.portsFrom(server),
+      ports: { ...world.portsFrom(server), hasDied: async () => request.suspectsFirst === true },
       report: () => undefined,
       deadline: { atUnixMs: server.nowMs() + DRIVE_WITHIN_MS, requestId: claimedBy },
     })

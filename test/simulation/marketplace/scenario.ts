@@ -18,6 +18,8 @@ export type Request = {
   /** Its server dies at this point: see ModelServer. */
   readonly diesAfter: number
   readonly stall?: Stall
+  /** It gets the hint that the server of the first request has died, whether that is true or not. */
+  readonly suspectsFirst?: boolean
   /** Its server has no free turn for this long, so the purchase joins the queue. */
   readonly busyForMs?: number | undefined
 }

@@ -34,6 +34,28 @@ describe('a repeated request', () => {
     }
   })
 
+  it('does not wait if the first server refuses connections [P4]', async () => {
+    for (const diesAfter of steps(14)) {
+      const requests = [
+        { ...first, diesAfter },
+        { ...repeat, suspectsFirst: true },
+      ]
+      const result = await play({ requests }, 500)
+      expect(result, `dies at ${diesAfter}`).toMatchObject({ answers: ['completed'], paid: [20] })
+    }
+  })
+
+  it('pays once if it wrongly takes the first server for dead [P4]', async () => {
+    for (const atCall of steps(7)) {
+      const requests = [
+        { ...first, stall: { atCall, forMs: 150 } },
+        { ...repeat, suspectsFirst: true },
+      ]
+      const result = await play({ requests })
+      expect(result).toMatchObject({ answers: ['completed', 'completed'], paid: [20] })
+    }
+  })
+
   it('leaves a purchase that moves to its server [P4]', async () => {
     const stall = { atCall: 4, forMs: 300 }
     const { claims } = await play({ requests: [{ ...first, stall }, repeat] })
