@@ -1,7 +1,7 @@
 /** What the driver needs from outside. Production and tests each bring their own. */
 import type { Member } from '../common/host-port.ts'
 import type { MemberId } from '../common/member.ts'
-import type { DurableState, FetchSnapshot, LogWrite } from './protocol.ts'
+import type { DurableState, FetchSnapshot, Hint, LogWrite } from './protocol.ts'
 import type { LogIndex, Position } from './replicated-log.ts'
 
 /**
@@ -42,6 +42,8 @@ export interface StateTransfer {
   close(): Promise<void>
 }
 
+export type Suspect = (member: MemberId, hint: Hint) => void
+
 /** Carries encoded messages between members. It may lose, repeat, delay and reorder them. */
 export interface Transport {
   /**
@@ -56,7 +58,7 @@ export interface Transport {
   /** Called once, before anything is sent. Any process with the group's secret may send. */
   onMessage(receive: (from: MemberId, message: Uint8Array) => void): void
   /** Called once, for hints that the process of a member has died (ProtocolCore.suspect). */
-  onSuspect?(suspect: (member: MemberId) => void): void
+  onSuspect?(suspect: Suspect): void
   close(): Promise<void>
 }
 

@@ -41,6 +41,12 @@ export type ActionId = Brand<number, 'ActionId'>
 /** Tells a group from all others, also from those with the same name and members (identity/). */
 export type GroupIdentity = Brand<number, 'GroupIdentity'>
 
+/**
+ *   closed   its connection has ended, which a proxy or a firewall may cause, too
+ *   refused  after that, its port has refused a new one
+ */
+export type Hint = 'closed' | 'refused'
+
 export interface ProtocolCore<M> {
   /** One tick has passed. The core's configuration says how many milliseconds that is. */
   tick(): void
@@ -49,7 +55,7 @@ export interface ProtocolCore<M> {
    * A hint that the process of this member has died. It may be false, late, repeated or missing, so
    * a core may only use it to shorten a timeout.
    */
-  suspect?(member: MemberId): void
+  suspect?(member: MemberId, hint: Hint): void
   /** A write. Ends in Ready.deliver or Ready.rejected. */
   propose(proposal: { readonly id: ProposalId; readonly payload: Uint8Array }): void
   /** A read. Ends in Ready.barriers or Ready.rejected. */

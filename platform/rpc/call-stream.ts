@@ -128,9 +128,11 @@ export class CallStream {
     })
   }
 
-  /** Connects ahead of the first call. */
-  open(): void {
-    this.#open ??= this.#openStream('')
+  /** Connects ahead of the first call. False if the stream was open already. */
+  open(): boolean {
+    if (this.#open !== undefined) return false
+    this.#open = this.#openStream('')
+    return true
   }
 
   /**

@@ -26,6 +26,18 @@ describe('the contract of protocol.ts', () => {
     ])
   })
 
+  it.each(['submit', 'barrier'])('applies what lingers as soon as a %s arrives', async (kind) => {
+    const rig = await started({ limits: { applyLingerMs: 1_000 } })
+    rig.core.willSay({ deliver: [delivered(1, { text: 'a' })] })
+    rig.receive(one, textCodec.encode('commit'))
+    await rig.quiet()
+    expect(rig.batches).toHaveLength(0)
+    const deadline = rig.clock.deadlineIn(1_000)
+    void (kind === 'submit' ? rig.driver.submit('sell', deadline) : rig.driver.barrier(deadline))
+    await rig.quiet()
+    expect(rig.batches).toHaveLength(1)
+  })
+
   it('encodes a message to several members once', async () => {
     const rig = await started()
     const encode = vi.spyOn(textCodec, 'encode')

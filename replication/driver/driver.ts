@@ -111,7 +111,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
       wakeOthers: () => transport.broadcast(new Uint8Array(0)),
     })
     transport.onMessage((from, bytes) => this.#receive(from, bytes))
-    transport.onSuspect?.((member) => this.#input(() => core.suspect?.(member)))
+    transport.onSuspect?.((member, hint) => this.#input(() => core.suspect?.(member, hint)))
     this.#timers = [
       this.#coreTimer,
       this.#pace,

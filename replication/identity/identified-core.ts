@@ -14,6 +14,7 @@ import {
   emptyReady,
   type FetchSnapshot,
   type GroupIdentity,
+  type Hint,
   type Outgoing,
   type ProposalId,
   type ProtocolCore,
@@ -96,8 +97,8 @@ export class IdentifiedCore<M, Core extends IdentifiableCore<M> = IdentifiableCo
     if (!isNotice && this.#belonging.kept !== undefined) this.#strangers.notify(from)
   }
 
-  suspect(member: MemberId): void {
-    this.inner.suspect?.(member)
+  suspect(member: MemberId, hint: Hint): void {
+    this.inner.suspect?.(member, hint)
   }
 
   /** Whether the core may learn from the status of this member. */

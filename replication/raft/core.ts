@@ -10,6 +10,7 @@ import type {
   BarrierId,
   Completed,
   CoreStatus,
+  Hint,
   ProposalId,
   ProtocolCore,
   Ready,
@@ -82,8 +83,8 @@ export class RaftCore implements ProtocolCore<RaftMessage> {
     step(raft, from, message)
   }
 
-  suspect(member: MemberId): void {
-    suspectLeader(this.#raft, member)
+  suspect(member: MemberId, hint: Hint): void {
+    suspectLeader(this.#raft, member, hint)
     campaignInTurn(this.#raft)
   }
 

@@ -44,7 +44,7 @@ export function linkOver(transport: Transport): Link {
     onMessage: (receive) =>
       transport.onMessage((from, message) => pass(message, (bytes) => receive(from, bytes))),
     onSuspect: (suspect) =>
-      transport.onSuspect?.((member) => disturbance === undefined && suspect(member)),
+      transport.onSuspect?.((...hint) => disturbance === undefined && suspect(...hint)),
     close() {
       disturbance = undefined
       for (const timer of delayed) clearTimeout(timer)

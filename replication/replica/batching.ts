@@ -23,8 +23,8 @@ const waitMaxMs = 50
 const delayShares = { writes: 0.5, barriers: 2 }
 const delayMaxMs = 25
 /**
- * Members are far apart if none of the latest barriers was quicker than this. On one busy machine,
- * some of so many are always quicker.
+ * Members are far apart if none of the latest barriers was quicker than this. Load delays only some
+ * of so many, and a load that delays all has more calls under way than may go side by side.
  */
 const far = { barrierMs: 8, samples: 64, callsMax: 8 }
 

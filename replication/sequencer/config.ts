@@ -37,6 +37,8 @@ export type SequencerConfig = {
    * group waits while a new member fetches. It loses this right when it misses twice as many.
    */
   readonly joinLagMaxEntries: number
+  /** For so long, such a member also stays outside to apply the entries that it has fetched. */
+  readonly applyOutsideMaxMs: number
 
   /**
    * Bounds of the retransmission timeout, which follows measured round trips. The upper one comes
@@ -106,6 +108,7 @@ export const defaultSequencerConfig: SequencerConfig = {
   dampingMaxMs: 30_000,
   gatherLagMaxEntries: 2_000,
   joinLagMaxEntries: 64,
+  applyOutsideMaxMs: 10_000,
   repairMinMs: 1,
   repairMaxMs: 20,
   repairBackoffMaxMs: 25,

@@ -31,6 +31,7 @@ import {
   type Completed,
   type CoreStatus,
   emptyReady,
+  type Hint,
   type ProposalId,
   type ProtocolCore,
   type Ready,
@@ -83,8 +84,8 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
     if (!receiveMessage(this.#node, from, message)) this.#node.ignoredMessages += 1
   }
 
-  suspect(member: MemberId): void {
-    suspect(this.#node, member)
+  suspect(member: MemberId, hint: Hint): void {
+    if (hint === 'refused') suspect(this.#node, member)
   }
 
   propose({ id, payload }: { readonly id: ProposalId; readonly payload: Uint8Array }): void {

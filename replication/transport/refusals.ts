@@ -5,9 +5,9 @@
  */
 import { type Client, connectivityState } from '@grpc/grpc-js'
 import { formatHostPort, type HostPort, type Member } from '../../common/host-port.ts'
-import type { MemberId } from '../../common/member.ts'
 import { isRefused } from '../../platform/refused.ts'
 import { createClient, type RpcClientOptions } from '../../platform/rpc/channel.ts'
+import type { Suspect } from '../ports.ts'
 
 /**
  * There are several probes, because a dying process may close its listening socket last, and because
@@ -23,7 +23,7 @@ export function probeForRefusal(address: HostPort, onRefused: () => void): void 
   for (const afterMs of probesAfterMs) setTimeout(probe, afterMs).unref()
 }
 
-/** Pings only find a connection that a reboot has left behind, and each wakes both processes. */
+/** The peer's server pings anyway. Those of this end only find a connection that a reboot has left. */
 const rarePings = { 'grpc.keepalive_time_ms': 60_000 }
 
 /** For a protocol without connections: holds an idle one to the gRPC port of each peer. */
@@ -31,13 +31,13 @@ export class IdleConnections {
   readonly #options: RpcClientOptions
   /** By id and address. */
   readonly #clients = new Map<string, Client>()
-  #suspect: ((member: MemberId) => void) | undefined
+  #suspect: Suspect | undefined
 
   constructor(options: RpcClientOptions) {
     this.#options = options
   }
 
-  onSuspect(suspect: (member: MemberId) => void): void {
+  onSuspect(suspect: Suspect): void {
     this.#suspect = suspect
   }
 
@@ -60,7 +60,8 @@ export class IdleConnections {
     this.#clients.set(key, client)
     const watch = (before: connectivityState): void => {
       if (this.#clients.get(key) !== client) return
-      if (before === connectivityState.READY) probeForRefusal(peer, () => this.#suspect?.(peer.id))
+      if (before === connectivityState.READY)
+        probeForRefusal(peer, () => this.#suspect?.(peer.id, 'refused'))
       const channel = client.getChannel()
       const state = channel.getConnectivityState(true)
       channel.watchConnectivityState(state, Infinity, () => watch(state))

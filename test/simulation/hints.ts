@@ -4,6 +4,7 @@
  */
 import type { MemberId } from '../../common/member.ts'
 import { pick, type Random } from '../../common/random.ts'
+import type { Hint } from '../../replication/protocol.ts'
 import type { EventQueue } from './event-queue.ts'
 import type { SimulationOptions } from './options.ts'
 
@@ -11,7 +12,10 @@ type HintParts = {
   readonly random: Random
   readonly queue: EventQueue
   readonly options: SimulationOptions
-  readonly members: readonly { readonly id: MemberId; suspect(member: MemberId): void }[]
+  readonly members: readonly {
+    readonly id: MemberId
+    suspect(member: MemberId, hint: Hint): void
+  }[]
 }
 
 export class Hints {
@@ -47,7 +51,8 @@ export class Hints {
     for (const member of members) {
       if (member.id === about || random.next() >= share) continue
       this.count += 1
-      queue.after(random.next() * 3 * options.delayMaxMs, () => member.suspect(about))
+      const hint = random.next() < 0.2 ? 'closed' : 'refused'
+      queue.after(random.next() * 3 * options.delayMaxMs, () => member.suspect(about, hint))
     }
   }
 }

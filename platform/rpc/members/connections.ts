@@ -111,8 +111,10 @@ export class ReplicaConnections {
     const sinceMs = performance.now()
     this.#replies = { count: 0, sinceMs }
     if (sinceMs - replies.sinceMs > BUSY.withinMs) return
-    const next = this.#options.replicas.choose(new Set([index]))
-    if (next?.isHealthy) this.at(next.index).stream.open()
+    const { replicas } = this.#options
+    const next = replicas.choose(new Set([index]))
+    // Without a call, only a health check shows whether that one is still there.
+    if (next?.isHealthy && this.at(next.index).stream.open()) void replicas.doubted(next.index)
   }
 
   /** Call this when a call has ended. */

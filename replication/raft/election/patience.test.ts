@@ -43,9 +43,9 @@ describe('a silent leader', () => {
   it.each([
     [0, false],
     [4, true],
-  ])('whose followers suspect member %i goes on leading: %s', (lost, leads) => {
+  ])('whose followers lose the stream from member %i goes on leading: %s', (lost, leads) => {
     const group = groupWithLateLeader()
-    for (const id of followers) group.suspect(id, lost)
+    for (const id of followers) group.suspect(id, lost, 'closed')
     expect(stallLeader(group, 70)).toBe(leads)
   })
 })

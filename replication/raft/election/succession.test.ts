@@ -8,7 +8,7 @@ const followers = [1, 2, 3, 4]
 function ticksUntilLeader(group: Group): number {
   group.settle()
   let ticks = 0
-  for (; !group.roles().includes('leader'); ticks += 1) live(group, 1)
+  for (; ticks < 1_000 && !group.roles().includes('leader'); ticks += 1) live(group, 1)
   return ticks
 }
 
@@ -51,7 +51,12 @@ describe('a leader that has died', () => {
   })
 
   it('is replaced in the usual time without a majority of hints', () => {
-    const ticks = ticksUntilLeader(suspectedAt([1, 2]))
+    const { group } = groupOfFive()
+    // Only those with the hint can win, as in a rolling upgrade.
+    for (const id of [3, 4]) group.cut(0, id)
+    group.propose(0, 'a')
+    group.heartbeat(0)
+    const ticks = ticksUntilLeader(suspectedAt([1, 2], group))
     expect(ticks).toBeGreaterThanOrEqual(29)
     expect(ticks).toBeLessThanOrEqual(60)
   })
@@ -59,12 +64,13 @@ describe('a leader that has died', () => {
 
 describe('a healthy leader', () => {
   it.each([
-    ['two followers suspect it', [1, 2], 0],
-    ['all suspect a follower', [0, 1, 2, 3], 4],
-  ])('keeps its term if %s again and again', (_, ids, suspected) => {
+    ['two followers suspect it', [1, 2], 0, 'refused'],
+    ['all its connections are cut', followers, 0, 'closed'],
+    ['all suspect a follower', [0, 1, 2, 3], 4, 'refused'],
+  ] as const)('keeps its term if %s again and again', (_, ids, suspected, hint) => {
     const { group } = groupOfFive()
     for (let times = 0; times < 50; times += 1) {
-      for (const id of ids) group.suspect(id, suspected)
+      for (const id of ids) group.suspect(id, suspected, hint)
       live(group, 3)
     }
     live(group, 5)

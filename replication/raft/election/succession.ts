@@ -7,14 +7,16 @@
  * still trust the leader refuse the pre-vote, and its next message ends the turns.
  */
 import type { MemberId } from '../../../common/member.ts'
+import type { Hint } from '../../protocol.ts'
 import { becomeFollower } from '../roles.ts'
 import type { Raft } from '../state.ts'
 
-export function suspectLeader(raft: Raft, member: MemberId): void {
+export function suspectLeader(raft: Raft, member: MemberId, hint: Hint): void {
   if (member !== raft.leader || member === raft.self) return
-  becomeFollower(raft, raft.term, undefined)
-  // Its successor has not been late.
+  // A leader whose connection has closed is not merely slow.
   raft.patienceTicks = 0
+  if (hint === 'closed') return
+  becomeFollower(raft, raft.term, undefined)
   const { now, options, self, term, voters } = raft
   const rank = voters.filter((id) => id !== member && id < self).length
   raft.succession = { term, turnTick: now + rank, untilTick: now + options.electionMinTicks }
@@ -27,7 +29,10 @@ export function suspectLeader(raft: Raft, member: MemberId): void {
 export function takeTurn(raft: Raft): boolean {
   const { succession, leader, now, term } = raft
   if (succession === undefined) return false
-  if (leader !== undefined || term !== succession.term || now >= succession.untilTick) {
+  const isOpen = leader === undefined && term === succession.term
+  if (!isOpen || now >= succession.untilTick) {
+    // Each turn has restarted the election timer. That must not delay the usual election.
+    if (isOpen) raft.electionElapsed = raft.options.electionMinTicks
     raft.succession = undefined
     return false
   }

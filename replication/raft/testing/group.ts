@@ -4,7 +4,7 @@
  */
 import { type MemberId, memberId } from '../../../common/member.ts'
 import { seededRandom } from '../../../common/random.ts'
-import type { ActionId, BarrierId, Outgoing, ProposalId, Ready } from '../../protocol.ts'
+import type { ActionId, BarrierId, Outgoing, Hint, ProposalId, Ready } from '../../protocol.ts'
 import { raftCodec } from '../codec.ts'
 import { RaftCore } from '../core.ts'
 import { decodeHardState } from '../hard-state.ts'
@@ -163,8 +163,8 @@ export class Group {
   }
 
   /** Member `id` gets the hint that `member` has died. */
-  suspect(id: number, member: number): void {
-    this.core(id).suspect(this.member(member).id)
+  suspect(id: number, member: number, hint: Hint = 'refused'): void {
+    this.core(id).suspect(this.member(member).id, hint)
     this.#pump(this.member(id))
   }
 

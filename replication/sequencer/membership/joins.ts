@@ -1,5 +1,6 @@
 /** What members tell each other outside of views: their joins, and what follows from them. */
 import type { MemberId } from '../../../common/member.ts'
+import { ticksOf } from '../config.ts'
 import { isEmptyDisk } from '../log/disk-format.ts'
 import type { Node } from '../node.ts'
 import { compareViewIds, type Incarnation, incarnationIn } from '../view.ts'
@@ -38,17 +39,24 @@ export function conditionOf(node: Node): MemberCondition {
 
 /** So far behind that the others should not wait for this member. */
 export function isLagging(node: Node): boolean {
-  const { config, delivery, hardState, isCaughtUp, log, reportedStableUpTo, state } = node
+  const { config, delivery, hardState, isCaughtUp, log, reportedStableUpTo } = node
   const lagMaxEntries = isCaughtUp ? 2 * config.joinLagMaxEntries : config.joinLagMaxEntries
   if (reportedStableUpTo - log.receivedUpTo > lagMaxEntries) return true
-  // While it applies what it has fetched, it would be slow to answer a proposal and to take its turn.
-  const hasFetched = state.kind === 'gather' && state.catchUp !== undefined
-  if (hasFetched && delivery.backlogEntries > 2 * lagMaxEntries) return true
+  if (isStillApplying(node) && delivery.backlogEntries > 2 * lagMaxEntries) return true
   // Gathering members order nothing new, so they can wait for a member that misses more.
   return recentJoins(node).some(({ installed, receivedUpTo }) => {
     const isBase = compareViewIds(installed, hardState.installed?.id) >= 0
     return isBase && receivedUpTo - log.receivedUpTo > config.gatherLagMaxEntries
   })
+}
+
+/**
+ * While a member applies what it has fetched, it would be slow to answer a proposal and to take its
+ * turn. But only a view slows down for a member that cannot keep up, so this wait has a limit.
+ */
+function isStillApplying({ config, now, state }: Node): boolean {
+  if (state.kind !== 'gather' || state.catchUp === undefined) return false
+  return now - state.sinceTick < ticksOf(config.applyOutsideMaxMs, config)
 }
 
 /** The highest incarnation of a member that this one has heard, fenced, promised or logged. */

@@ -39,6 +39,17 @@ describe('the links of a member', () => {
     expect(taken()).toEqual(['close 2 at 7002', 'open 2 at 8000'])
   })
 
+  it('know a peer only at the address that the group has', () => {
+    links.setPeers([at(1)])
+    for (const sender of [at(1, 8_000), at(2)]) links.heardFrom(sender)
+    say(2)
+    expect([at(1), at(1, 8_000), at(2)].map((one) => links.isPeerAt(one))).toEqual([
+      true,
+      false,
+      false,
+    ])
+  })
+
   it('to a removed peer close some time after the last message', () => {
     links.setPeers([at(1)])
     links.setPeers([])

@@ -79,6 +79,11 @@ export class PeerLinks {
     this.#links.delete(sender.id)
   }
 
+  /** Whether the group has this member, at this address. */
+  isPeerAt(member: Member): boolean {
+    return this.#peers.has(member.id) && this.#links.get(member.id)?.leadsTo(member) === true
+  }
+
   /** Undefined when the address is unknown. */
   to(id: MemberId): Link | undefined {
     const link = this.#links.get(id)

@@ -19,7 +19,7 @@ import { createClient } from '../../../platform/rpc/channel.ts'
 import { handshakeProblem } from '../../../platform/rpc/errors.ts'
 import type { RpcService } from '../../../platform/rpc/authorization.ts'
 import { Warnings } from '../../../platform/observability/warnings.ts'
-import type { Transport } from '../../ports.ts'
+import type { Suspect, Transport } from '../../ports.ts'
 import { probeForRefusal } from '../refusals.ts'
 import { unpackFrame } from './frame.ts'
 import { PeerLink } from './peer-link.ts'
@@ -77,7 +77,7 @@ export class GrpcPeers implements Transport {
   readonly #incoming = new Map<MemberId, EndStream>()
   readonly #warnings: Warnings
   #receive: Receive | undefined
-  #suspect: ((member: MemberId) => void) | undefined
+  #suspect: Suspect | undefined
   #closed = false
 
   constructor(options: GrpcPeersOptions) {
@@ -116,7 +116,7 @@ export class GrpcPeers implements Transport {
     this.#receive = receive
   }
 
-  onSuspect(suspect: (member: MemberId) => void): void {
+  onSuspect(suspect: Suspect): void {
     this.#suspect = suspect
   }
 
@@ -181,7 +181,10 @@ export class GrpcPeers implements Transport {
     const forget = (): void => {
       if (this.#incoming.get(from) !== end) return
       this.#incoming.delete(from)
-      probeForRefusal(address, () => this.#suspect?.(from))
+      this.#suspect?.(from, 'closed')
+      // A second process with this id, at another address, says nothing about the real member.
+      if (!this.#links.isPeerAt({ id: from, ...address })) return
+      probeForRefusal(address, () => this.#suspect?.(from, 'refused'))
     }
     call.on('data', (frame: Buffer) => {
       if (open) this.#take(from, frame, end)

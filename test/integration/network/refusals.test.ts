@@ -67,7 +67,7 @@ async function pair(kind: 'streams' | 'idle connections') {
   const idle = new IdleConnections(shared)
   onTestFinished(() => idle.close())
   if (kind === 'idle connections') idle.setPeers(members.slice(1))
-  ;(peers[0] ?? idle).onSuspect((id) => suspected.push(id))
+  ;(peers[0] ?? idle).onSuspect((id, hint) => hint === 'refused' && suspected.push(id))
   peers[0]?.onMessage(() => (heard += 1))
   const count = () => (kind === 'streams' ? heard : proxies[1].counts.answered)
   const untilConnected = async (before = count()): Promise<void> => {

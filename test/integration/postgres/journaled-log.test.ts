@@ -91,3 +91,14 @@ it('drops a torn last write, and refuses any other damage', async () => {
   rmSync(path)
   await expect(reopen()).rejects.toThrow('is missing or cut off')
 })
+
+it('stores a vote without a move, and has it and the journal after a crash', async () => {
+  await logOf(9, 9)
+  const meta = Uint8Array.of(7)
+  await log.write({ ...emptyWrite, meta })
+  expect(await log.write({ ...emptyWrite, entries: [entry(3)] })).toBe('journaled')
+  expect((await admin.query('SELECT FROM replica.log')).rowCount).toBe(0)
+
+  expect((await reopen()).map(({ index }) => index)).toEqual([1, 2, 3])
+  expect([...((await log.load()).meta ?? [])]).toEqual([7])
+})

@@ -1,6 +1,7 @@
 /** A member on an overloaded machine, where answers wait in the socket for longer than any timeout. */
 import { expect, it } from 'vitest'
 import { defaultSequencerConfig as config } from '../../../replication/sequencer/config.ts'
+import { logIndexOf, lower, step } from '../../../replication/sequencer/view.ts'
 import { ScenarioGroup } from './group.ts'
 
 /** It runs once in 50 ms. Node then reads at most 32 datagrams. */
@@ -42,3 +43,31 @@ it.each([
     expect(waitingMax).toBeLessThan(250)
   },
 )
+
+it.each([
+  ['as soon as it has applied what it has fetched', 2, 50, 400],
+  ['after ten seconds if it applies no faster than the group orders', 1, 1_990, 2_100],
+])('returns %s', (_, appliedPerTick, fromTick, toTick) => {
+  const group = new ScenarioGroup({ members: 3, config })
+  const write = (): void => {
+    group.propose(0, 'x')
+    group.tick()
+  }
+  for (const { id } of group.members) group.start(id)
+  for (let n = 0; n < 50; n += 1) group.tick()
+  group.crash(2)
+  for (let n = 0; n < 500; n += 1) write()
+
+  group.member(2).reports = 'nothing'
+  group.start(2)
+  const core = group.coreOf(2)
+  const { delivery } = core.node
+  let ticks = 0
+  for (; core.node.state.kind !== 'operational' && ticks <= toTick; ticks += 1) {
+    write()
+    const k = lower(delivery.deliveredUpTo, step(delivery.appliedUpTo, appliedPerTick))
+    if (k > delivery.appliedUpTo) core.advance({ kind: 'applied', index: logIndexOf(k) })
+  }
+  expect(ticks).toBeGreaterThan(fromTick)
+  expect(ticks).toBeLessThan(toTick)
+})

@@ -10,7 +10,7 @@ function groupOfFive() {
     for (let n = 0; n < ticks; n += 1) group.tick()
   }
   const suspect = (at: readonly number[], member: number): void => {
-    for (const id of at) group.coreOf(id).suspect(memberId(member))
+    for (const id of at) group.coreOf(id).suspect(memberId(member), 'refused')
     group.settle()
   }
   const view = () => {

@@ -7,6 +7,7 @@ import type {
   BarrierId,
   Completed,
   Delivered,
+  Hint,
   Outgoing,
   ProposalId,
   ProtocolCore,
@@ -171,10 +172,10 @@ export class SimulatedMember<M, Core extends ProtocolCore<M>> implements MemberV
     })
   }
 
-  suspect(member: MemberId): void {
+  suspect(member: MemberId, hint: Hint): void {
     this.#life.arrive(() => {
-      this.#environment.trace?.(`${this.id} suspects ${member}`)
-      this.#input('suspect', (core) => core.suspect?.(member))
+      this.#environment.trace?.(`${this.id} suspects ${member}: ${hint}`)
+      this.#input('suspect', (core) => core.suspect?.(member, hint))
     })
   }
 
