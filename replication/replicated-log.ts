@@ -1,6 +1,7 @@
 /**
  * Replication as an application sees it: a log that puts commands into one order, and a state
- * machine that applies them. The interface is the same for both protocols.
+ * machine that applies them. The interface is the same for both protocols, and promises only what
+ * both do. example/counter.ts uses it.
  */
 import type { Brand } from '../common/ids.ts'
 import type { Deadline } from '../common/deadline.ts'
@@ -19,6 +20,10 @@ export interface ReplicatedLog<C, R> {
    * A write. Orders the command, applies it at this replica and resolves with its result. Throws
    * AppError: OVERLOADED (definite), UNAVAILABLE (definite if the command was never proposed),
    * DEADLINE_EXCEEDED (indefinite: submit it again with the same request id).
+   *
+   * The command is ordered AT LEAST once, even if this is called only once and succeeds: a Raft
+   * follower forwards it again until it sees it in its own log. So give each command a request
+   * id, by which the StateMachine recognises a repeat.
    */
   submit(command: C, deadline: Deadline): Promise<R>
   /**
@@ -97,7 +102,15 @@ export type Position = {
   readonly context: Uint8Array | undefined
 }
 
-/** What a database implements. */
+/**
+ * What a database implements. All replicas get the same commands in the same order, and must
+ * compute the same state and results from them.
+ *
+ * A command can arrive MORE THAN ONCE, at different places of the log and with others in between.
+ * The log removes no repeats, whether they come from a caller or from the protocol. A repeat must
+ * change nothing and return the first result, for the caller who has tried again. So keep results
+ * by request id, as part of the replicated state. SqlStateMachine does that for its applications.
+ */
 export interface StateMachine<C, R> {
   /** How far the database has applied the log. Read once at the start. */
   position(): Promise<Position>
