@@ -66,7 +66,9 @@ export async function inScope<T>(
  * stop what it has started; the code is then 130. An error of `work` is printed, and the code is
  * 1.
  */
-async function untilInterrupted(work: (signal: AbortSignal) => Promise<number>): Promise<number> {
+export async function untilInterrupted(
+  work: (signal: AbortSignal) => Promise<number>,
+): Promise<number> {
   const interruption = new AbortController()
   const interrupt = (name: string): void => {
     say(`${name}: stopping what was started ...`)

@@ -11,6 +11,7 @@ import { positive, positives, someOf } from './command-line.ts'
 import { datagramsBench } from './datagrams/command.ts'
 import { deskBench } from './desk/command.ts'
 import { failuresBench } from './failures/command.ts'
+import { victimCommand } from './failures/victim.ts'
 import { feedBench } from './marketplace/feed.ts'
 import { idleBench } from './marketplace/idle.ts'
 import { type MixName, mixes } from './marketplace/mixes.ts'
@@ -76,6 +77,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     flags.together ? measureTogether(flags, scope) : measureInTurns(flags, scope)
   benchmark(measure, program)
     .addCommand(failuresBench())
+    .addCommand(victimCommand(), { hidden: true })
     .addCommand(idleBench())
     .addCommand(browsingBench())
     .addCommand(frontPageBench())

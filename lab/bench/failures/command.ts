@@ -4,20 +4,27 @@
  * minute.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { seededRandom, shuffled } from '../../../common/random.ts'
-import { killProcess } from '../../../operations/cluster/control/control.ts'
 import { untilWhole } from '../../../operations/cluster/status/problems.ts'
 import { readStatus } from '../../../operations/cluster/status/status.ts'
 import { basePortOption, measureAndReport, type Report, type Scope } from '../benchmark.ts'
 import { positive, positives, say, someOf } from '../command-line.ts'
+import { runningTarget } from '../marketplace/cluster.ts'
 import { Crowd } from '../marketplace/crowd.ts'
 import { type MixName, mixes } from '../marketplace/mixes.ts'
 import { besideHelp, besideOption } from '../marketplace/setups.ts'
 import { openSides, type Side } from '../marketplace/turns.ts'
 import { describeMachine } from '../report.ts'
-import { type Condition, type ConditionName, conditions, type Scene } from './conditions.ts'
+import {
+  type Condition,
+  type ConditionName,
+  conditions,
+  refuseImpossible,
+  type Scene,
+} from './conditions.ts'
 import { type FailureRun, formatFailures, formatGaps, missesOf, openPage } from './report.ts'
+import { type FindVictim, localVictim, relayedVictims, type Victim } from './victim.ts'
 
 type Flags = {
   readonly clients: readonly number[]
@@ -29,10 +36,15 @@ type Flags = {
   readonly writes?: boolean
   readonly beside?: readonly string[]
   readonly into?: string
+  readonly dataDir?: string
+  readonly relayed?: boolean
 }
 
 const conditionNames = Object.keys(conditions) as ConditionName[]
 const settleMs = 1_000
+const answersWithinMs = 10_000
+/** For the calls that are still under way at the end of a run. */
+const lastCallsMs = 60_000
 const returnsWithinMs = 600_000
 
 export function failuresBench(): Command {
@@ -49,7 +61,14 @@ export function failuresBench(): Command {
       ['nobody', 'servers', 'follower', 'leader'],
     )
     .option('--writes', 'clients only write, so that no read hides a pause')
-    .addOption(besideOption())
+    .addOption(besideOption().conflicts('dataDir'))
+    .option(
+      '--data-dir <folder>',
+      'measure the running cluster of this folder; this adds items, buys, and kills its processes',
+    )
+    .addOption(
+      new Option('--relayed', 'for run-bench.sh: see victim.ts').conflicts('into').hideHelp(),
+    )
     .addHelpText('after', besideHelp)
     .addOption(basePortOption('the new cluster'))
     .option(
@@ -62,25 +81,41 @@ export function failuresBench(): Command {
 async function measure(flags: Flags, scope: Scope): Promise<Report> {
   const page = flags.into === undefined ? undefined : openPage(flags.into)
   const mix: MixName = flags.writes ? 'writes' : 'all'
+  const findVictim = flags.relayed ? relayedVictims() : localVictim
+  if (flags.dataDir !== undefined) await refuseUnfit(flags.dataDir, flags.fail)
   const sides = await openSides({ ...flags, ...(flags.writes && { items: 1_000 }) }, scope)
   const runs: FailureRun[] = []
   for (const count of flags.clients) {
-    runs.push(...(await measureLoad(sides, { ...flags, mix, count }, scope.signal)))
+    runs.push(...(await measureLoad(sides, { ...flags, mix, count, findVictim }, scope.signal)))
   }
   const own = runs.filter(({ side }) => side === 'this')
   // After the table is printed, so that an error in writing the page loses no result.
   scope.stops.add(() => page?.write(own))
   const misses = missesOf(own)
-  const machine = `Machine (${new Date().toISOString().slice(0, 10)}): ${describeMachine()}.`
+  const which = flags.relayed ? 'Machine of the clients' : 'Machine'
+  const machine = `${which} (${new Date().toISOString().slice(0, 10)}): ${describeMachine()}.`
   const paragraphs = [machine, formatFailures(own), ...formatGaps(runs), ...misses]
   return { paragraphs, isFailed: misses.length > 0 }
 }
 
-type Load = Flags & { readonly mix: MixName; readonly count: number }
+/** Throws unless the running marketplace is a demo that would survive these conditions. */
+async function refuseUnfit(dataDir: string, wanted: readonly ConditionName[]): Promise<void> {
+  const { cluster, sellers, buyers } = runningTarget(dataDir)
+  refuseImpossible(wanted, { ...cluster.config, sellers, buyers })
+  const { isWhole } = await untilWhole(() => readStatus(cluster), answersWithinMs)
+  if (!isWhole)
+    throw new Error('Nobody was killed, because a process is missing. See ./agora status.')
+}
+
+type Load = Flags & {
+  readonly mix: MixName
+  readonly count: number
+  readonly findVictim: FindVictim
+}
 
 async function measureLoad(
   sides: readonly Side[],
-  { count, fail, mix, repeat, seconds, warmUp }: Load,
+  { count, fail, findVictim, mix, repeat, seconds, warmUp }: Load,
   signal: AbortSignal,
 ): Promise<FailureRun[]> {
   const load = `${count}+${count}`
@@ -100,7 +135,11 @@ async function measureLoad(
     for (const scene of scenes) {
       scene.cluster?.resume()
       for (const condition of inTurn) {
-        const summary = await measureOnce(condition, scene, seconds * 1_000, signal)
+        const summary = await measureOnce(condition, scene, {
+          findVictim,
+          forMs: seconds * 1_000,
+          signal,
+        })
         const figures = `${summary.callsPerSecond.toFixed(0)} calls/s, gap ${summary.longestGapMs.toFixed(0)} ms`
         say(`${load}, ${scene.name}, ${condition.name}, run ${round}: ${figures}`)
         runs.push({ load, side: scene.name, condition: condition.name, summary })
@@ -112,21 +151,33 @@ async function measureLoad(
   return runs
 }
 
+type Once = {
+  readonly findVictim: FindVictim
+  readonly forMs: number
+  readonly signal: AbortSignal
+}
+
 /** The victims die under load, at the start of the measured time, and stay down until its end. */
-async function measureOnce(condition: Condition, scene: Scene, forMs: number, signal: AbortSignal) {
+async function measureOnce(
+  condition: Condition,
+  scene: Scene,
+  { findVictim, forMs, signal }: Once,
+) {
   const { cluster } = scene.target
-  const victims = await condition.victims(scene)
-  const killAndWait = (): Promise<void> => {
-    for (const name of victims) killProcess(cluster.directory, name)
-    return sleep(forMs, undefined, { signal })
+  const victims = (await condition.victims(scene)).map((name) =>
+    findVictim(name, cluster.directory),
+  )
+  const tellAll = (order: (victim: Victim) => Promise<void>) => Promise.all(victims.map(order))
+  await tellAll((victim) => victim.check())
+  const killAndWait = async (): Promise<void> => {
+    signal.throwIfAborted()
+    await tellAll((victim) => victim.kill(forMs + lastCallsMs))
+    await sleep(forMs, undefined, { signal })
   }
-  const { summary, toTheEnd } = await scene.crowd.run({
-    warmUpMs: settleMs,
-    measuredMs: killAndWait,
-    signal,
-  })
+  const { summary, toTheEnd } = await scene.crowd
+    .run({ warmUpMs: settleMs, measuredMs: killAndWait, signal })
+    .finally(() => tellAll((victim) => victim.release()))
   const { all, errors, errorCount } = toTheEnd
-  for (const name of victims) cluster.directory.release(name)
   const { isWhole } = await untilWhole(() => readStatus(cluster), returnsWithinMs)
   if (isWhole) return { ...summary, all, errors, errorCount }
   throw new Error(`The marketplace has not recovered after "${condition.name}".`)
