@@ -143,7 +143,7 @@ async function startReplica<M>(
 if (import.meta.main) {
   const [name, loss = '0'] = process.argv.slice(2)
   if (name !== 'raft' && name !== 'sequencer') {
-    console.error('Usage: node replication/example/counter.ts raft|sequencer [LOSS]')
+    process.stderr.write('Usage: node replication/example/counter.ts raft|sequencer [LOSS]\n')
     process.exit(2)
   }
   const group = await startGroup(name, { firstPort: 7400, loss })
@@ -151,6 +151,7 @@ if (import.meta.main) {
     for (let count = 0; count < 100; count += 1) await increment(replica)
   })
   await Promise.all(callers)
-  console.log('After 100 increments at each member, they read:', await Promise.all(group.map(read)))
+  const values = await Promise.all(group.map(read))
+  process.stdout.write(`After 100 increments at each member, they read ${values.join(', ')}.\n`)
   await Promise.all(group.map((replica) => replica.close()))
 }
