@@ -14,6 +14,7 @@ import { killProcess } from '../../../operations/cluster/control/control.ts'
 import { type ClusterDirectory, ownDirectory } from '../../../operations/cluster/directory.ts'
 import { refuseUnlessDemo } from '../../../operations/cluster/directory/no-demo.ts'
 import { runningProcesses } from '../../../operations/cluster/processes/running.ts'
+import { anySignal } from '../../../platform/abort.ts'
 import { untilInterrupted } from '../benchmark.ts'
 import { positive } from '../command-line.ts'
 
@@ -70,7 +71,7 @@ export function relayedVictims(): FindVictim {
     const tell = async (order: string): Promise<void> => {
       if (!ended.has(name)) {
         process.stdout.write(`@${name} ${order}\n`)
-        const signal = AbortSignal.any([closed.signal, AbortSignal.timeout(answersWithinMs)])
+        const signal = anySignal(closed.signal, AbortSignal.timeout(answersWithinMs))
         await once(answers, name, { signal }).catch(() => ended.add(name))
       }
       if (ended.has(name)) throw new Error(`The benchmark has no connection to ${name}, and stops.`)
