@@ -5,6 +5,7 @@ import { someOf } from './command-line.ts'
 import { drillsCommand } from './drills/command.ts'
 import { raftDrills } from './drills/drills.ts'
 import { requireEtcd, startEtcd } from './etcd/etcd-system.ts'
+import { etcdLeaderKill } from './etcd/leader-kill.ts'
 import { raft } from './group/group.ts'
 import { addGroupOptions, type GroupFlags, measureGroup } from './group/measure-group.ts'
 
@@ -31,7 +32,9 @@ export function raftBench(): Command {
     someOf(loadNames),
     ['write', 'read', 'read-follower'],
   )
-  return benchmark(measure, command).addCommand(drillsCommand(raft, raftDrills))
+  return benchmark(measure, command)
+    .addCommand(drillsCommand(raft, raftDrills))
+    .addCommand(etcdLeaderKill())
 }
 
 function measure(flags: RaftFlags, scope: Scope): Promise<Report> {

@@ -1,6 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
-import { memberId } from '../../../common/member.ts'
 import { until } from '../../../platform/until.ts'
 import { keyOf } from '../group/command.ts'
 import { writeGapMs, Writers, writesPerSecond } from './writers.ts'
@@ -42,7 +41,6 @@ describe('Writers', () => {
   function startWriters() {
     const group = { isDown: false, attempts: [] as { member: number; key: string }[] }
     const members = [0, 1, 2].map((id) => ({
-      address: { id: memberId(id), host: '127.0.0.1', port: 1 },
       client: {
         submit: async (command: Uint8Array): Promise<number> => {
           await new Promise(setImmediate)

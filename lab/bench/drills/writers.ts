@@ -5,7 +5,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError } from '../../../common/errors.ts'
 import { commandMaker, keyOf } from '../group/command.ts'
-import type { GroupMember } from '../group/member.ts'
 import type { MemberClient } from '../group/member-client.ts'
 
 /** Times are in milliseconds, of performance.now(). */
@@ -20,7 +19,7 @@ export type Acknowledged = {
 export type Span = { readonly fromMs: number; readonly toMs: number }
 
 /** The part of a member that clients use. */
-export type WriteMember = Pick<GroupMember, 'address'> & {
+export type WriteMember = {
   readonly client: Pick<MemberClient, 'submit'>
 }
 

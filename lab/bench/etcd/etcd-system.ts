@@ -48,7 +48,21 @@ export function requireEtcd(): string {
   )
 }
 
+export type EtcdCluster = {
+  readonly name: string
+  readonly members: readonly EtcdMember[]
+  readonly methods: Methods
+  readonly leader: EtcdMember
+  readonly follower: EtcdMember
+  remove(): Promise<void>
+}
+
 export async function startEtcd(options: SystemOptions): Promise<MeasuredSystem> {
+  const cluster = await startCluster(options)
+  return { name: cluster.name, ...measured(cluster), remove: cluster.remove }
+}
+
+export async function startCluster(options: SystemOptions): Promise<EtcdCluster> {
   const name = requireEtcd()
   const dir = mkdtempSync(join(options.parentDir ?? tmpdir(), 'agora-bench-etcd-'))
   const members = planMembers(options, dir)
@@ -63,7 +77,7 @@ export async function startEtcd(options: SystemOptions): Promise<MeasuredSystem>
     const leader = await findLeader(members, methods, options.signal)
     const follower = members.find((member) => member !== leader) ?? leader
     await callUnary(follower.client, methods.range, { key: keyNumber(0) }, within(callTimeoutMs))
-    return { name, ...measured({ members, methods, leader, follower }), remove }
+    return { name, members, methods, leader, follower, remove }
   } catch (error) {
     const said = members.map(({ process }) => process.logTail()).join('\n')
     await remove()
@@ -71,12 +85,9 @@ export async function startEtcd(options: SystemOptions): Promise<MeasuredSystem>
   }
 }
 
-function measured(cluster: {
-  readonly members: readonly EtcdMember[]
-  readonly methods: Methods
-  readonly leader: EtcdMember
-  readonly follower: EtcdMember
-}): Pick<MeasuredSystem, 'loaders' | 'processorTimes' | 'traffic'> {
+function measured(
+  cluster: EtcdCluster,
+): Pick<MeasuredSystem, 'loaders' | 'processorTimes' | 'traffic'> {
   const { members, methods, leader, follower } = cluster
   let count = 0
   const loaderOf =
@@ -111,7 +122,7 @@ function measured(cluster: {
   }
 }
 
-function keyNumber(count: number): Buffer {
+export function keyNumber(count: number): Buffer {
   return Buffer.from(`agora-bench-${count % keyCount}`)
 }
 
@@ -154,7 +165,7 @@ function loadMethods(): Methods {
   }
 }
 
-async function findLeader(
+export async function findLeader(
   members: readonly EtcdMember[],
   { status }: Methods,
   signal: AbortSignal,
@@ -177,6 +188,6 @@ function unlessUnreachable(error: unknown): undefined {
   throw error
 }
 
-function within(timeoutMs: number) {
+export function within(timeoutMs: number) {
   return { deadline: { atUnixMs: Date.now() + timeoutMs } }
 }
