@@ -8,7 +8,6 @@ import { browsingBench } from './browsing/command.ts'
 import { frontPageBench } from './browsing/front-page.ts'
 import { basePortOption, benchmark, type Report, type Scope } from './benchmark.ts'
 import { positive, positives, someOf } from './command-line.ts'
-import { datagramsBench } from './datagrams/command.ts'
 import { deskBench } from './desk/command.ts'
 import { failuresBench } from './failures/command.ts'
 import { victimCommand } from './failures/victim.ts'
@@ -96,7 +95,6 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(consortiumBench())
     .addCommand(raftBench())
     .addCommand(broadcastBench())
-    .addCommand(datagramsBench())
     .addCommand(searchBench())
     .addCommand(catalogueBench())
   await program.parseAsync([...words], { from: 'user' })
