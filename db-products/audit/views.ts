@@ -59,13 +59,25 @@ const reservations: View = {
   },
 }
 
+/**
+ * The subquery runs once for all keys of the statement, which are `$1`. With one for each item,
+ * PostgreSQL would read all sales for each of them if only a few items have been sold.
+ */
+const sumOfSales = (column: string): string =>
+  `coalesce((
+     SELECT jsonb_object_agg(serial, total) FROM (
+       SELECT serial, sum(${column}) AS total FROM state.sales
+       WHERE serial = ANY ($1::bigint[]) GROUP BY serial
+     ) sums
+   ) -> asked.key::text, '0')`
+
 const items: View = {
   keyType: 'bigint',
   keys: ['SELECT serial FROM state.items', 'SELECT serial FROM state.sales'],
   fields: {
     item: oneRow(`SELECT ${audited.items} FROM state.items WHERE serial = asked.key`),
-    sold: sumOf('quantity', 'state.sales WHERE serial = asked.key'),
-    returned: sumOf('returned', 'state.sales WHERE serial = asked.key'),
+    sold: sumOfSales('quantity'),
+    returned: sumOfSales('returned'),
     shelves: allRows(
       `SELECT ${audited.shelves} FROM state.shelves
        WHERE (seller_id, serial) = (SELECT seller_id, serial FROM state.items WHERE serial = asked.key)

@@ -1,10 +1,12 @@
 /** The audit's views and checks, on the data that older versions have stored. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { productsViews } from '../../../db-products/audit/views.ts'
 import { addsUpAtRest, noTerms, unexplainedIn } from '../../../operations/audit/equation.ts'
 import { AuditedGroup } from '../../../operations/audit/group.ts'
 import type { Payments } from '../../../payment-soap/payments.ts'
 import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { pageKeysMax } from '../../../replication/audit/service.ts'
+import { recordsSql } from '../../../replication/audit/views.ts'
 import { connectTo, emptiedDatabase, scratchPostgres, urlOf } from '../postgres/postgres-fixture.ts'
 import { secret } from '../replicas/replica-fixture.ts'
 import { startThree } from '../replicas/three-replicas.ts'
@@ -70,6 +72,22 @@ describe('in the data of version 9', () => {
       for (const group of groups) await databases[group].query('ROLLBACK')
     }
   }
+
+  it('does not read all sales for each item, if one item has most of them', async () => {
+    const manySales = `
+      INSERT INTO sales SELECT copy.*
+      FROM (SELECT * FROM sales LIMIT 1) model, generate_series(1000, 3000) AS n,
+        jsonb_populate_record(model.*::sales, jsonb_build_object('sale_serial', n)) AS copy;
+      ANALYZE sales; SET LOCAL enable_seqscan = on`
+    const keys = Array.from({ length: pageKeysMax }, (_, place) => place + 1)
+    const { rows } = await withChanges(
+      (group) => (group === 'products' ? manySales : ''),
+      () => databases.products.query(`EXPLAIN ANALYZE ${recordsSql(productsViews.items)}`, [keys]),
+    )
+    const scans = rows.map((row) => row['QUERY PLAN']).filter((line) => / on sales\b/.test(line))
+    expect(scans).not.toEqual([])
+    expect(scans.filter((line) => /Seq Scan.*loops=(?!1\))/.test(line))).toEqual([])
+  })
 
   const audit = () => auditOf(databases, payments)
   const auditWith = (group: keyof Databases, sql: string) =>
