@@ -1,31 +1,14 @@
-/** Connects the consortium to the world: HTTP to and from partners, gRPC to our own groups. */
-import { createHash } from 'node:crypto'
+/** Connects the consortium to the world: HTTP to partners, gRPC to our own groups. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { rootCertificates } from 'node:tls'
-import type { Express } from 'express'
 import { AppError } from '../../common/errors.ts'
-import { LruMap } from '../../common/lru-map.ts'
-import {
-  isPictureHash,
-  PICTURE_MAX_BYTES,
-  picturePath,
-  pictureTypes,
-} from '../../common/pictures.ts'
 import { connectToBooks, createProductsFeed, type GroupsOptions } from '../../db-products/api.ts'
 import { type ProcessConfig, readCredentials } from '../../platform/config.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
-import { beginWaiting } from '../../platform/http/limits.ts'
-import { AddressLimiter } from '../../platform/http/rate-limit.ts'
-import { declareMethods } from '../../platform/http/methods.ts'
-import { requestIdOf } from '../../platform/http/request-id.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
-import { sendPicture } from '../../roles/server/site/pictures.ts'
-import { answerPartner, methodsAt } from './answer.ts'
 import type { ConsortiumConfig } from './config.ts'
-import type { Home, Send, Shop } from './link.ts'
-import { basePath, MESSAGE_MAX_BYTES, ORDER_MAX_BYTES } from './messages.ts'
-import type { RosterWatch } from './roster.ts'
+import type { Home, Send } from './link.ts'
 import { identityOf, signedHeaders } from './signatures.ts'
 
 export type HomeConfig = ConsortiumConfig &
@@ -37,8 +20,6 @@ export type HomeConfig = ConsortiumConfig &
     readonly currencyDecimals: number
     readonly productGroups: GroupsOptions['groups']
   }
-
-const ANSWER_WITHIN_MS = 6_000
 
 /** With the partners of CONSORTIUM. roster.ts adds the others. */
 export function openHome(
@@ -101,93 +82,13 @@ export function openHome(
 }
 
 /** The usual ones, and our own: a partner may have a certificate of either kind. */
-function authorities({ tls }: HomeConfig): string | undefined {
+export function authorities({ tls }: HomeConfig): string | undefined {
   const own = readCredentials(tls)?.ca
   return own && [...rootCertificates, own].join('\n')
 }
 
-function signedHeadersOf(headers: object): Record<string, string> {
+export function signedHeadersOf(headers: object): Record<string, string> {
   return Object.fromEntries(
     Object.entries(headers).filter(([name]) => signedHeaders.includes(name)),
   )
-}
-
-type Watch = Pick<RosterWatch, 'home' | 'known'>
-
-/** What a buyer server adds to its HTTP application. */
-export function routesForPartners(watch: Watch, shop: Shop, config: HomeConfig) {
-  const isOurs = (path: string): boolean => path.startsWith(basePath)
-  return {
-    bodiesAt: (path: string) => (isOurs(path) ? ('signed' as const) : ('json' as const)),
-    bodyLimitBytesAt(path: string): number | undefined {
-      if (path.startsWith(`${basePath}/orders/`)) return ORDER_MAX_BYTES
-      return isOurs(path) ? MESSAGE_MAX_BYTES : undefined
-    },
-    serve(app: Express): void {
-      serveMessages(app, watch, shop)
-      servePicturesOfPartners(app, watch, config)
-    },
-  }
-}
-
-/** A marketplace without partners has nothing at these paths. */
-function serveMessages(app: Express, watch: Watch, shop: Shop): void {
-  declareMethods(app, ({ path }) => (watch.home.partners.length > 0 ? methodsAt(path) : []))
-  app.use(basePath, async (request, response, next) => {
-    const home = await watch.known()
-    if (home.partners.length === 0) return next()
-    const { method, originalUrl: target, body = '' } = request
-    const methods = methodsAt(basePath + request.path)
-    if (methods.length > 0 && !methods.includes(method === 'HEAD' ? 'GET' : method)) return next()
-    const deadline = { atUnixMs: Date.now() + ANSWER_WITHIN_MS, requestId: requestIdOf(request) }
-    const given = { method, target, headers: signedHeadersOf(request.headers), body }
-    const answer = await answerPartner(home, given, {
-      shop,
-      deadline,
-      onWait: () => beginWaiting(response),
-    })
-    // A proxy that packs the body must not change what was signed.
-    response.set({ ...answer.headers, 'Cache-Control': 'no-store, no-transform' })
-    response.type('json').end(answer.body)
-  })
-}
-
-const PICTURES_KEPT = 100
-/** So a picture that its partner has deleted is soon gone here, too. */
-const PICTURE_KEPT_MS = 10 * 60_000
-const PICTURES_PER_SECOND = 50
-const PICTURES_BURST = 300
-
-/** Browsers get them from us, so a partner does not see who looks. The hash vouches for them. */
-function servePicturesOfPartners(app: Express, watch: Watch, config: HomeConfig): void {
-  // Anybody can ask for pictures. That must not use up what a partner allows our purchases.
-  const { http } = createHttpClient({ socketsMax: 4, ca: authorities(config) })
-  const fetches = new AddressLimiter(PICTURES_PER_SECOND, PICTURES_BURST)
-  const kept = new LruMap<string, { type: string; bytes: Buffer }>(PICTURES_KEPT)
-  const fetchFrom = async (url: string, hash: string) => {
-    if (fetches.take(url, performance.now()).waitMs > 0) throw new AppError('OVERLOADED')
-    const limits = { maxContentLength: PICTURE_MAX_BYTES, signal: AbortSignal.timeout(3_000) }
-    const found = await http
-      .get<Buffer>(url + picturePath(hash), { ...limits, responseType: 'arraybuffer' })
-      .catch(() => undefined)
-    const type = pictureTypes.find((one) => `${found?.headers['content-type']}`.startsWith(one))
-    const isRight = found && createHash('sha256').update(found.data).digest('hex') === hash
-    return isRight && type ? { type, bytes: found.data } : undefined
-  }
-  const find = async (partner: string, hash: string) => {
-    const { partners, clock } = await watch.known()
-    const urls = isPictureHash(hash) ? partners.find(({ name }) => name === partner)?.urls : []
-    const key = `${partner}/${hash}/${Math.floor(clock.steadyMs() / PICTURE_KEPT_MS)}`
-    let picture = kept.get(key)
-    for (const url of urls ?? []) picture ??= await fetchFrom(url, hash)
-    if (picture === undefined) {
-      throw new AppError('ROUTE_NOT_FOUND', { message: 'No partner has sent this picture' })
-    }
-    kept.set(key, picture)
-    return picture
-  }
-  app.get(picturePath(':partner/:hash'), (request, response) => {
-    const { partner, hash } = request.params as { partner: string; hash: string }
-    return sendPicture(request, response, () => find(partner, hash))
-  })
 }

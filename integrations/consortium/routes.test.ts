@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import sharp from 'sharp'
 import { expect, it, onTestFinished } from 'vitest'
 import { serveApp } from '../../platform/http/testing.ts'
-import { routesForPartners } from './http.ts'
+import { routesForPartners } from './routes.ts'
 import { basePath } from './messages.ts'
 
 it('the paths for partners list their methods, without a signature', async () => {
