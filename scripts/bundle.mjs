@@ -96,6 +96,20 @@ const loadLater = {
   },
 }
 
+/** Every start reads the whole bundle. A second copy and unused translations would add 1.5 MB. */
+const oneZod = {
+  name: 'one zod, in English',
+  setup({ onResolve, onLoad, resolve }) {
+    // zod-to-openapi requires it, which would bring the CommonJS build beside the one we import.
+    onResolve({ filter: /^zod$/ }, ({ path, kind, resolveDir }) =>
+      kind === 'require-call' ? resolve(path, { kind: 'import-statement', resolveDir }) : undefined,
+    )
+    onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({
+      contents: "export { default as en } from './en.js'",
+    }))
+  },
+}
+
 const head = `(async function (importMeta, importModule) {
 'use strict';
 const require = process.getBuiltinModule('module').createRequire(importMeta.url);
@@ -133,7 +147,7 @@ const programs = build({
   banner: { js: head },
   footer: { js: '})' },
   define: { 'import.meta': 'importMeta' },
-  plugins: [keepDirname, leaveOut, requireExternals, loadLater],
+  plugins: [keepDirname, leaveOut, requireExternals, loadLater, oneZod],
   legalComments: 'none',
   logLevel: 'error',
   write: false,
