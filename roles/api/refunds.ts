@@ -4,12 +4,15 @@ import { plural } from '../../common/plural.ts'
 import { isRefundOpen } from '../../common/purchase-states.ts'
 import { ApiProblem } from './api-problem.ts'
 import type { RefundBody } from './bodies.ts'
-import { sleep } from './client-runtime.ts'
 import type { OrderBody } from './orders.ts'
 
 /** A buyer server finds a refund within 2.5 s. */
 const PATIENCE_MS = 15_000
 const POLL_MS = 300
+
+/** Not that of client-runtime.ts. Every command loads this file, and that one loads HTTP and TLS. */
+const sleep = (durationMs: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, durationMs))
 
 /**
  * Resolves with the refund when it is completed, or as it was last seen. It goes on in any case, so
