@@ -1,13 +1,14 @@
 /**
- * `./agora restart --rolling`: restarts the processes of this machine one after the other, while
- * people use the marketplace. Each waits until its whole group works, on all machines. So one
+ * `./agora restart --rolling`: restarts the processes of this machine, one of a group at a time,
+ * while people use the marketplace. Each waits until its whole group works, on all machines. So one
  * machine can follow the other.
  */
+import { isSameAddress } from '../../../common/host-port.ts'
 import { rememberCurrency } from '../../../platform/currency-config.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { type Cluster, stopAndStart } from '../cluster.ts'
-import { groupCalled, groups, isDatabaseGroup, serviceOf } from '../plan.ts'
+import { type Group, groupCalled, isDatabaseGroup, planCluster, serviceOf } from '../plan.ts'
 import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { currencyProblem } from '../preflight/currency.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
@@ -17,12 +18,17 @@ import { hasHalted, problemsAround } from './halted-others.ts'
 import { NextRun, restartTimeoutMs } from './next-run.ts'
 import { refusedSettings } from './refused-settings.ts'
 import { nodeObstacle, rollingObstacle } from './rolling-obstacle.ts'
+import { inStages } from './rolling-order.ts'
+import { waitUntilReady } from '../processes/readiness.ts'
 import {
   isRunning,
   type RecordedProcess,
   runningParts,
   runningSupervisor,
 } from '../processes/running.ts'
+
+/** For how long only the restarted process is asked, between two looks at its whole group. */
+const askAloneMs = 2_000
 
 export type RollingOptions = {
   /** Only this group (`buyer` or `buyers`), or only this process. */
@@ -87,43 +93,51 @@ async function restartAll(
 ): Promise<ExitCode> {
   const done: NextRun[] = []
   let lacksPayment = false
-  for (const group of groups) {
+  let mayPaymentFail = false
+  const rolledBack = new Set<NextRun>()
+  const listTargets = async (group: Group): Promise<RecordedProcess[]> => {
     const ofGroup = targets.filter(({ process }) => process.group === group)
-    if (ofGroup.length === 0) continue
+    if (ofGroup.length === 0) return []
     const members = await readStatus(cluster, group)
     // The others work without it, and nothing is worse than before if it fails again.
-    const mayFail = group === 'payment' && groupProblems(members).size > 0
-    for (const target of inOrder(ofGroup, members)) {
-      const startedAtMs = performance.now()
-      const outcome = await restart(
-        cluster,
-        target,
-        mayFail ? Math.min(timeoutMs, restartTimeoutMs) : timeoutMs,
-      )
-      if (typeof outcome === 'string') {
-        say(mayFail ? outcome : `${outcome}\n${runAgain}`)
-        if (!mayFail) return exitCodes.error
-        lacksPayment = true
-        continue
-      }
-      done.push(outcome)
-      const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
-      const count = targets.length > 1 ? ` (${done.length} of ${targets.length})` : ''
-      say(`${outcome.name} is running again after ${seconds} s${count}.`)
-      // New settings may end a process only when it gets work.
-      const ended = done.filter((one) => one.hasNewSettings && one.hasEnded())
-      if (ended.length === 0) continue
-      for (const one of ended) say(await one.rollBack())
-      say(runAgain)
-      return exitCodes.error
+    if (group === 'payment') mayPaymentFail = groupProblems(members).size > 0
+    return inOrder(ofGroup, members)
+  }
+  const isComplete = await inStages(listTargets, async (target) => {
+    const mayFail = target.process.group === 'payment' && mayPaymentFail
+    const startedAtMs = performance.now()
+    const outcome = await restart(
+      cluster,
+      target,
+      mayFail ? Math.min(timeoutMs, restartTimeoutMs) : timeoutMs,
+    )
+    if (typeof outcome === 'string') {
+      say(outcome)
+      lacksPayment ||= mayFail
+      return mayFail
     }
+    done.push(outcome)
+    const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+    const count = targets.length > 1 ? ` (${done.length} of ${targets.length})` : ''
+    say(`${outcome.name} is running again after ${seconds} s${count}.`)
+    // New settings may end a process only when it gets work.
+    const ended = done.filter((one) => one.hasNewSettings && one.hasEnded())
+    for (const one of ended) {
+      // The restart in another group may have noticed it, too.
+      if (rolledBack.has(one)) continue
+      rolledBack.add(one)
+      say(await one.rollBack())
+    }
+    return ended.length === 0
+  })
+  if (!isComplete) {
+    say('Once this is solved, run the command again.')
+    return exitCodes.error
   }
   if (!lacksPayment) return exitCodes.ok
   if (done.length > 0) say('The payment service still does not work. All others were restarted.')
   return exitCodes.error
 }
-
-const runAgain = 'Once this is solved, run the command again.'
 
 /**
  * Those that have halted come first, then others that do not work. The leader comes last, so that
@@ -166,13 +180,20 @@ async function restart(
 
   const refusal = await handSettingsTo(target)
   if (refusal !== undefined) return `${name} was not restarted. ${refusal}`
+  const ownPlan = planCluster(cluster.config).filter(
+    (plan) => plan.name === name && isSameAddress(plan, process),
+  )
   const next = new NextRun(target).begin()
   const notBack = await next.settle(timeoutMs, async () => {
     // A server finishes its requests while the next process takes new ones. Until all earlier ones
     // have ended, one of them may be what answers.
     const isAlone = part.processes().filter((one) => one.name === name).length === 1
-    if (isAlone && !isRunning(part, process)) return await problemsNow()
-    return new Map([[name, 'the former process has not ended']])
+    if (!isAlone || isRunning(part, process)) {
+      return new Map([[name, 'the former process has not ended']])
+    }
+    // A status costs each replica two TLS handshakes, which slow down the one that catches up.
+    await waitUntilReady(ownPlan, { timeoutMs: askAloneMs, signal: new AbortController().signal })
+    return await problemsNow()
   })
   if (next.hasEnded()) return await next.rollBack()
   if (notBack === undefined) return next
