@@ -118,8 +118,14 @@ const inNodeModules = (folder) => {
   return places.find((place) => require('node:fs').existsSync(place)) ?? places[0];
 };`
 
+const launcher = join(root, 'dist/launcher/main.js')
+/** Loading the bundle would take longer than all else that `--version` does. */
+const versionAlone = `if (process.argv.length === 3 && ['--version', '-V'].includes(process.argv[2])) {
+  console.log((await import('./version.js')).describeVersion())
+} else `
+
 const programAt = (path) => `import { runBundle } from '${relative(dirname(path), runner)}'
-await runBundle(import.meta)
+${path === launcher ? versionAlone : ''}await runBundle(import.meta)
 `
 
 const programs = build({

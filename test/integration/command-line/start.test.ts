@@ -60,9 +60,17 @@ describe('./agora', () => {
   )
 })
 
+/** Prints Node's own modules that were loaded. */
+const hook =
+  "data:text/javascript,process.on('exit', () => console.log(process.moduleLoadList + ','))"
+
+it('--version does not load the bundle, and prints what the bundle would', () => {
+  const [version, loaded] = output(process.execPath, '--import', hook, launcher, '-V').split('\n')
+  expect(`${version}\n`).toBe(output(process.execPath, launcher, '--version', 'status'))
+  expect(loaded).not.toContain('NativeModule crypto,')
+})
+
 it('the help loads no HTTP client', () => {
-  const hook =
-    "data:text/javascript,process.on('exit', () => console.log(process.moduleLoadList + ','))"
   const loaded = output(process.execPath, '--import', hook, launcher, '--help')
   expect(loaded).toContain('NativeModule fs,')
   expect(loaded).not.toMatch(/NativeModule (https|http2),/)
