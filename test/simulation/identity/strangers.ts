@@ -97,7 +97,9 @@ export class Strangers<M, Core extends ProtocolCore<M>> {
     queue.after(5_000, () => {
       for (const { id, core } of this.#isSealed() ? members : []) {
         const { identity, isEmpty, outside } = core?.status().protocolDetails ?? {}
-        if (identity === null && !isEmpty && outside) this.empty(id)
+        // It may not even have heard of its removal.
+        const isRefused = outside || core?.unavailableReason()?.includes('to another group')
+        if (identity === null && !isEmpty && isRefused) this.empty(id)
       }
       this.#emptyRefusedDisks()
     })
