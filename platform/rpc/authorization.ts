@@ -16,6 +16,8 @@ export type Callers = {
 export type RpcService = Callers & {
   readonly definition: ServiceDefinition
   readonly implementation: UntypedServiceImplementation
+  /** For streams that never end by themselves. A closing server calls it once its calls are answered. */
+  readonly endStreams?: () => void
 }
 
 type Call = Pick<ServerInterceptingCallInterface, 'getAuthContext'>

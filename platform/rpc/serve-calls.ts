@@ -36,8 +36,8 @@ export type GroupFacts = {
 }
 
 export type ServedCalls = RpcService & {
-  /** Accepts no more calls, and ends each stream when its open calls are answered. */
-  drain(): void
+  /** Accepts no more calls, and ends each stream when its open calls are answered. Never rejects. */
+  drain(): Promise<void>
 }
 
 export function serveCalls(
@@ -59,8 +59,8 @@ export function serveCalls(
     implementation,
     // Each call is checked by itself.
     callers: roles,
-    drain() {
-      for (const stream of streams) stream.drain()
+    async drain() {
+      await Promise.all([...streams].map((stream) => stream.drain()))
     },
   }
 }
@@ -87,6 +87,7 @@ class OpenStream {
   readonly #caller: Role | undefined
   readonly #served: Served
   readonly #packer = new Packer<Answer>((answer, onWritten) => this.#write(answer, onWritten))
+  readonly #drained = Promise.withResolvers<void>()
   #openCalls = 0
   #isDraining = false
   #isClosed = false
@@ -98,7 +99,7 @@ class OpenStream {
     stream.on('data', (call: Call__Output) => {
       for (const one of [call, ...call.more]) this.#receive(one)
     })
-    stream.on('end', () => this.drain())
+    stream.on('end', () => void this.drain())
     stream.on('drain', () => stream.resume())
     // Open calls still run to their end: a command may already be on its way through the group,
     // and the caller asks another replica for its result.
@@ -109,9 +110,11 @@ class OpenStream {
     stream.on('error', close)
   }
 
-  drain(): void {
+  /** Resolves when no call is open any more. */
+  drain(): Promise<void> {
     this.#isDraining = true
     this.#endWhenIdle()
+    return this.#drained.promise
   }
 
   #receive(call: Call__Output): void {
@@ -208,7 +211,9 @@ class OpenStream {
   }
 
   #endWhenIdle(): void {
-    if (this.#openCalls > 0 || this.#isClosed) return
+    if (this.#openCalls > 0) return
+    this.#drained.resolve()
+    if (this.#isClosed) return
     this.#packer.flush()
     this.#isClosed = true
     this.#stream.end()

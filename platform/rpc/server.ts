@@ -77,7 +77,9 @@ export async function startGrpcServer(options: GrpcServerOptions): Promise<RpcSe
     setServing,
     close: async (graceMs = 1_000) => {
       setServing(false)
-      calls.drain()
+      void calls.drain().then(() => {
+        for (const service of services) service.endStreams?.()
+      })
       stop()
       await shutDown(server, sockets, graceMs)
     },

@@ -96,6 +96,7 @@ export class GrpcPeers implements Transport {
           this.#accept(call, end),
       },
       callers: roles.filter((role) => role === group),
+      endStreams: () => this.#endIncoming(),
     }
     this.setPeers(members.filter((peer) => peer.id !== self))
   }
@@ -123,6 +124,10 @@ export class GrpcPeers implements Transport {
   async close(): Promise<void> {
     this.#closed = true
     this.#links.close()
+    this.#endIncoming()
+  }
+
+  #endIncoming(): void {
     for (const end of this.#incoming.values()) end(status.UNAVAILABLE, 'this member is stopping')
     this.#incoming.clear()
   }

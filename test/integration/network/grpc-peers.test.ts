@@ -91,6 +91,13 @@ describe('gRPC peer transport', () => {
     await eventually(() => expect(c.received).toEqual([{ from: 1, text: 'to all' }]))
   })
 
+  it('does not keep a closing server waiting', async () => {
+    const members = await membersOf(2)
+    const [a, b] = await Promise.all([open(members, 0), open(members, 1)])
+    await connect(a, { station: b, id: 1 })
+    await expect(b.server.close(3_600_000)).resolves.toBeUndefined()
+  })
+
   it('carries empty and large messages', async () => {
     const members = await membersOf(2)
     const [a, b] = await Promise.all([open(members, 0), open(members, 1)])
