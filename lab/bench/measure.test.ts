@@ -29,12 +29,13 @@ describe('Recorder', () => {
     await recorder.measure('search', () => call(10), String)
     await recorder.measure('search', () => call(40), String)
     await recorder.measure('search', () => Promise.reject('BUSY'), String)
+    expect(recorder.summary().longestGapMs).toBe(40)
     now = 1_000
     const summary = recorder.summary()
     expect(summary.calls).toBe(2)
     expect(summary.callsPerSecond).toBe(2)
     expect(summary.errors).toEqual({ 'search BUSY': 1 })
-    expect(summary.longestGapMs).toBe(40)
+    expect(summary.longestGapMs).toBe(950)
   })
 })
 

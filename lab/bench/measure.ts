@@ -21,7 +21,7 @@ export type RunSummary = {
   readonly operations: readonly OperationSummary[]
   /** All operations together. */
   readonly all: OperationSummary
-  /** The longest time in which no client got an answer. */
+  /** The longest time in which no client got an answer, also if it lasts until the end. */
   readonly longestGapMs: number
 }
 
@@ -90,7 +90,7 @@ export class Recorder {
       elapsedMs: Math.max(1, this.#nowMs() - this.#startedAtMs),
       latenciesMs: Object.fromEntries(this.#latenciesMs),
       errors: Object.fromEntries(this.#errors),
-      longestGapMs: this.#longestGapMs,
+      longestGapMs: Math.max(this.#longestGapMs, this.#nowMs() - this.#lastAnswerAtMs),
     }
   }
 
