@@ -132,7 +132,8 @@ export function receiveJoin(node: Node, from: MemberId, { records }: JoinPart): 
   if (node.state.kind === 'operational') sendCurrentView(node, node.state.viewState, from)
 }
 
-function leaveViewOfJoining(node: Node, { incarnation, member, promised }: JoinRecord): void {
+function leaveViewOfJoining(node: Node, record: JoinRecord): void {
+  const { hears, incarnation, member, promised } = record
   const view = viewOf(node.state)
   const inView = incarnationIn(view, member)
   if (view === undefined || inView === undefined) return
@@ -142,7 +143,9 @@ function leaveViewOfJoining(node: Node, { incarnation, member, promised }: JoinR
   }
   // A delayed join, from before its sender promised the view, says nothing about it.
   if (incarnation < inView || compareViewIds(promised, view.id) < 0) return
-  const reason = `member ${member} has left view ${viewIdText(view.id)}`
+  const missed = view.members.find(({ id }) => id !== member && !hears.some((one) => one.id === id))
+  const why = missed === undefined ? '' : `, because it does not hear member ${missed.id}`
+  const reason = `member ${member} has left view ${viewIdText(view.id)}${why}`
   if (node.state.kind === 'operational') node.returnToGather(reason)
   else abandonProposal(node, reason)
 }
