@@ -141,9 +141,11 @@ async function startReplica<M>(
 }
 
 if (import.meta.main) {
-  const [name, loss = '0'] = process.argv.slice(2)
-  if (name !== 'raft' && name !== 'sequencer') {
+  const [name, loss = '0', extra] = process.argv.slice(2)
+  const isShare = Number(loss) >= 0 && Number(loss) <= 0.3
+  if ((name !== 'raft' && name !== 'sequencer') || !isShare || extra !== undefined) {
     process.stderr.write('Usage: node replication/example/counter.ts raft|sequencer [LOSS]\n')
+    process.stderr.write('LOSS is the share of messages to lose, from 0 to 0.3.\n')
     process.exit(2)
   }
   const group = await startGroup(name, { firstPort: 7400, loss })
