@@ -37,6 +37,18 @@ describe('Recorder', () => {
     expect(summary.errors).toEqual({ 'search BUSY': 1 })
     expect(summary.longestGapMs).toBe(950)
   })
+
+  it('lets only the chosen operations end a gap', async () => {
+    let now = 0
+    const recorder = new Recorder(
+      () => now,
+      (operation) => operation === 'buy',
+    )
+    for (const operation of ['buy', 'search', 'search', 'buy']) {
+      await recorder.measure(operation, async () => (now += 10), String)
+    }
+    expect(recorder.summary()).toMatchObject({ calls: 4, longestGapMs: 30 })
+  })
 })
 
 describe('summariseRecordings', () => {

@@ -37,11 +37,17 @@ export class Recorder {
   readonly #latenciesMs = new Map<string, number[]>()
   readonly #errors = new Map<string, number>()
   readonly #nowMs: () => number
+  readonly #endsGap: (operation: string) => boolean
   #startedAtMs: number
   #lastAnswerAtMs: number
   #longestGapMs = 0
 
-  constructor(nowMs: () => number = () => performance.now()) {
+  /** `endsGap`: the operations whose answers count for the longest gap. */
+  constructor(
+    nowMs: () => number = () => performance.now(),
+    endsGap: (operation: string) => boolean = () => true,
+  ) {
+    this.#endsGap = endsGap
     this.#nowMs = nowMs
     this.#startedAtMs = nowMs()
     this.#lastAnswerAtMs = this.#startedAtMs
@@ -78,8 +84,10 @@ export class Recorder {
 
   #answered(operation: string, startedAtMs: number): void {
     const nowMs = this.#nowMs()
-    this.#longestGapMs = Math.max(this.#longestGapMs, nowMs - this.#lastAnswerAtMs)
-    this.#lastAnswerAtMs = nowMs
+    if (this.#endsGap(operation)) {
+      this.#longestGapMs = Math.max(this.#longestGapMs, nowMs - this.#lastAnswerAtMs)
+      this.#lastAnswerAtMs = nowMs
+    }
     const latencies = this.#latenciesMs.get(operation)
     if (latencies === undefined) this.#latenciesMs.set(operation, [nowMs - startedAtMs])
     else latencies.push(nowMs - startedAtMs)

@@ -15,6 +15,7 @@ import { Crowd } from '../marketplace/crowd.ts'
 import { type MixName, mixes } from '../marketplace/mixes.ts'
 import { besideHelp, besideOption } from '../marketplace/setups.ts'
 import { openSides, type Side } from '../marketplace/turns.ts'
+import { Recorder } from '../measure.ts'
 import { describeMachine } from '../report.ts'
 import {
   type Condition,
@@ -60,7 +61,7 @@ export function failuresBench(): Command {
       someOf(conditionNames),
       ['nobody', 'servers', 'follower', 'leader'],
     )
-    .option('--writes', 'clients only write, so that no read hides a pause')
+    .option('--writes', "clients only write, and only buyers' answers end a gap")
     .addOption(besideOption().conflicts('dataDir'))
     .option(
       '--data-dir <folder>',
@@ -120,7 +121,11 @@ async function measureLoad(
 ): Promise<FailureRun[]> {
   const load = `${count}+${count}`
   const random = seededRandom(count)
-  const scenes = sides.map((side) => ({ ...side, crowd: new Crowd(side.target), random }))
+  // A change of price only reads in the customers group, and goes on while that orders nothing.
+  const endsGap = (operation: string): boolean => mix !== 'writes' || operation.startsWith('buyer')
+  const scenes = sides.map((side) => {
+    return { ...side, crowd: new Crowd(side.target, new Recorder(undefined, endsGap)), random }
+  })
   const runs: FailureRun[] = []
   for (const { name, cluster, crowd } of scenes) {
     say(`${load}, ${name}: warming up ...`)

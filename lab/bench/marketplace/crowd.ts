@@ -41,14 +41,15 @@ type RunOptions = {
 
 export class Crowd {
   readonly #target: Target
-  readonly #recorder = new Recorder()
+  readonly #recorder: Recorder
   readonly #clients: AccountClient<unknown>[] = []
   /** Lets the clients go on that wait for the next run. */
   readonly #waiting: (() => void)[] = []
   #isRunning = false
 
-  constructor(target: Target) {
+  constructor(target: Target, recorder = new Recorder()) {
     this.#target = target
+    this.#recorder = recorder
   }
 
   /** Logs in `count` buyers, and as many sellers if the mix has some. This is not measured. */
