@@ -26,7 +26,7 @@ const delayMaxMs = 25
  * Members are far apart if none of the latest barriers was quicker than this. Load delays only some
  * of so many, and a load that delays all has more calls under way than may go side by side.
  */
-const far = { barrierMs: 8, samples: 64, callsMax: 8 }
+const far = { barrierMs: 15, samples: 64, callsMax: 8 }
 
 type Batch = { readonly size: number; readonly begunAtMs: number; underWay: number }
 
