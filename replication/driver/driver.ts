@@ -8,7 +8,7 @@ import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
-import type { Activity, Completed, Delivered, Outgoing, ProtocolCore, Ready } from '../protocol.ts'
+import type { Activity, Completed, Delivered, ProtocolCore, Ready } from '../protocol.ts'
 import type { GroupAction, GroupStatus, ReplicatedLog } from '../replicated-log.ts'
 import { ApplyQueue } from './apply-queue.ts'
 import { LogWriter } from './log-writer.ts'
@@ -21,6 +21,7 @@ import {
 } from './options.ts'
 import { Pace } from './pace.ts'
 import { PendingRequests, type RequestKind } from './pending-requests.ts'
+import { sendAll } from './send.ts'
 import { SnapshotInstaller } from './snapshot-installer.ts'
 import { groupStatus } from './status.ts'
 import { CoreTimer, waitMsUntil } from './timers.ts'
@@ -333,7 +334,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
       this.#options.transport.setPeers(ready.peers)
       this.#options.onPeersChanged?.(ready.peers)
     }
-    this.#send(ready.send)
+    sendAll(ready.send, this.#options)
     const { persist, install, sendAfterPersist } = ready
     assert(persist === undefined || install === undefined, 'a Ready has a persist or an install')
     const isDurableWrite = persist !== undefined || install !== undefined
@@ -341,7 +342,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
     const onDurable = (): void =>
       this.#input(() => {
         this.#options.watcher?.completed({ kind: 'persisted' })
-        this.#send(sendAfterPersist)
+        sendAll(sendAfterPersist, this.#options)
         this.#core.advance({ kind: 'persisted' })
       })
     if (persist !== undefined) this.#writer.write(persist, onDurable)
@@ -351,18 +352,6 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
     for (const { index } of ready.barriers) this.#applyQueue.expedite(index)
     if (ready.trimTo !== undefined) this.#writer.trim(ready.trimTo)
     if (ready.fetch !== undefined) this.#snapshots.fetch(ready.fetch)
-  }
-
-  #send(messages: readonly Outgoing<M>[]): void {
-    const { codec, transport } = this.#options
-    // The same message may go to several members: it is encoded once.
-    const encoded = new Map<M, Uint8Array>()
-    for (const { to, message } of messages) {
-      const bytes = encoded.get(message) ?? codec.encode(message)
-      encoded.set(message, bytes)
-      if (to === 'others') transport.broadcast(bytes)
-      else transport.send(to, bytes)
-    }
   }
 
   #unavailableReason(): string | undefined {
