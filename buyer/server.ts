@@ -8,7 +8,6 @@ import { startMembership } from '../integrations/consortium/membership.ts'
 import { startMail } from '../integrations/mail/start.ts'
 import { connectToLedger } from '../payment-soap/ledger-client.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
-import { isRefused } from '../platform/refused.ts'
 import { write } from '../platform/terminal/style.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
 import { readRecipients } from '../roles/server/order-bodies.ts'
@@ -16,6 +15,7 @@ import { createShopApp, openShopProcess, serveShop } from '../roles/server/proce
 import { buyerConfig, invalidRulesNote, mailServerProblem } from './config.ts'
 import { eraseDeletedAccounts } from './deletion/loop.ts'
 import { watchAvailability } from './purchase/availability.ts'
+import { hasDied } from './purchase/repeats.ts'
 import { createBoughtTogether } from './purchase/bought-together.ts'
 import { createBuy } from './purchase/buy.ts'
 import { createCheckout } from './purchase/checkout.ts'
@@ -92,12 +92,9 @@ const ports: Ports = {
   payments: watched.payments,
   hosted: hosted?.payments,
   ...(config.paymentProvider === 'mock' && {
-    isPaymentDown: watchAvailability(watched.payments, clock),
+    isPaymentDown: watchAvailability(watched, clock),
   }),
-  async hasDied(claimedBy) {
-    const address = config.buyerServers.find((_, index) => claimedBy.startsWith(`buyer-${index}/`))
-    return address !== undefined && (await isRefused(address))
-  },
+  hasDied: (claimedBy) => hasDied(claimedBy, config.buyerServers),
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),
   boughtTogether: createBoughtTogether(groups.products),
   tellOperator: (purchaseId, details) =>

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { watchAvailability } from './availability.ts'
+import { watchPayments } from './payment-trouble.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -16,7 +17,12 @@ function service(state: 'up' | 'closed' | 'silent') {
     throw new AppError('PAYMENT_UNAVAILABLE')
   }
   const clock = { nowMs: Date.now, steadyMs: Date.now, sleep }
-  return Object.assign(own, { isDown: watchAvailability({ getPayment }, clock) })
+  const watched = watchPayments(
+    { getPayment, processPayment: getPayment } as never,
+    () => undefined,
+  )
+  const charge = () => watched.payments.processPayment({} as never)
+  return Object.assign(own, { charge, isDown: watchAvailability(watched, clock) })
 }
 
 async function after(durationMs: number, answer: Promise<boolean>): Promise<boolean> {
@@ -28,6 +34,15 @@ it('purchases share one question, and do not wait if it is answered', async () =
   const payment = service('up')
   expect(await Promise.all([payment.isDown(), payment.isDown()])).toEqual([false, false])
   expect([await payment.isDown(), payment.calls]).toEqual([false, 1])
+})
+
+it('a charge that has just been answered saves the question', async () => {
+  const payment = service('up')
+  await vi.advanceTimersByTimeAsync(60_000)
+  await payment.charge()
+  expect([await payment.isDown(), payment.calls]).toEqual([false, 2])
+  await vi.advanceTimersByTimeAsync(500)
+  expect([await payment.isDown(), payment.calls]).toEqual([false, 3])
 })
 
 it('a service that has never started is down, and the first purchase after its start goes on', async () => {

@@ -4,10 +4,11 @@
  * right during a restart, because the purchase then completes, but not for hours.
  */
 import { AppError } from '../../common/errors.ts'
+import type { WatchedPayments } from './payment-trouble.ts'
 import type { Payments, Ports } from './ports.ts'
 import { SLOW_MS } from './timing.ts'
 
-/** A service that has answered within this time is not asked again. Nor is one that has failed. */
+/** A service that has answered any call within this time is not asked. Nor is one that has failed. */
 const ASK_EVERY_MS = 500
 /** A purchase waits so long for a service that may be starting together with this server. */
 const START_MS = 3_000
@@ -26,7 +27,7 @@ type Look = {
 
 /** Returns `isPaymentDown` of Ports. It begins to ask at once. */
 export function watchAvailability(
-  payments: Pick<Payments, 'getPayment'>,
+  { payments, sinceAnsweredMs }: Omit<WatchedPayments<Pick<Payments, 'getPayment'>>, 'trouble'>,
   clock: Ports['clock'],
 ): () => Promise<boolean> {
   let answeredAtMs: number | undefined
@@ -51,6 +52,7 @@ export function watchAvailability(
   }
 
   return async () => {
+    if (sinceAnsweredMs() < ASK_EVERY_MS) return false
     if (answeredAtMs !== undefined && clock.steadyMs() - answeredAtMs < ASK_EVERY_MS) return false
     current ??= beginLook()
     const look = current

@@ -11,6 +11,8 @@ export type WatchedPayments<Client = Payments> = {
   readonly payments: Client
   /** For /readyz. Undefined once such a call has been answered again. */
   trouble(): string | undefined
+  /** How long ago any call has succeeded. */
+  sinceAnsweredMs(): number
 }
 
 const troubles = {
@@ -29,9 +31,11 @@ type OnTrouble = (trouble: string, error: unknown) => void
 
 function watcher(onTrouble: OnTrouble) {
   let current: keyof typeof troubles | undefined
+  let answeredAtMs = Number.NEGATIVE_INFINITY
   async function watch<Answer>(call: Promise<Answer>, hasAmount = true): Promise<Answer> {
     try {
       const answer = await call
+      answeredAtMs = performance.now()
       if (hasAmount || current === 'key') current = undefined
       return answer
     } catch (error) {
@@ -41,13 +45,17 @@ function watcher(onTrouble: OnTrouble) {
       throw error
     }
   }
-  return { watch, trouble: () => current && troubles[current] }
+  return {
+    watch,
+    trouble: () => current && troubles[current],
+    sinceAnsweredMs: () => performance.now() - answeredAtMs,
+  }
 }
 
 export function watchPayments(payments: Payments, onTrouble: OnTrouble): WatchedPayments {
-  const { watch, trouble } = watcher(onTrouble)
+  const { watch, ...seen } = watcher(onTrouble)
   return {
-    trouble,
+    ...seen,
     payments: {
       processPayment: (...call) => watch(payments.processPayment(...call)),
       authorizePayment: (...call) => watch(payments.authorizePayment(...call)),
@@ -63,9 +71,9 @@ export function watchHosted(
   hosted: HostedPayments,
   onTrouble: OnTrouble,
 ): WatchedPayments<HostedPayments> {
-  const { watch, trouble } = watcher(onTrouble)
+  const { watch, ...seen } = watcher(onTrouble)
   return {
-    trouble,
+    ...seen,
     payments: {
       amountProblem: hosted.amountProblem,
       listDisputes: hosted.listDisputes,

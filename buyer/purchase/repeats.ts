@@ -3,6 +3,8 @@
  * for each would take the time that the group needs for the purchases. So they share one call.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { HostPort } from '../../common/host-port.ts'
+import { isRefused } from '../../platform/refused.ts'
 import type { Customers } from '../../roles/server/groups.ts'
 
 const GATHER_MS = 100
@@ -10,6 +12,12 @@ const TIMEOUT_MS = 6_000
 const ASKED_MAX = 1_000
 
 type Question = { readonly id: string; answer(opened: Promise<ReadonlySet<string>>): void }
+
+/** Whether the buyer server that has taken this claim refuses connections. `servers`: by index. */
+export async function hasDied(claimedBy: string, servers: readonly HostPort[]): Promise<boolean> {
+  const address = servers.find((_, index) => claimedBy.startsWith(`buyer-${index}/`))
+  return address !== undefined && (await isRefused(address))
+}
 
 /** The function that it returns tells whether a purchase is on record. */
 export function createRepeatCheck(

@@ -7,10 +7,11 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError, isOutage } from '../../common/errors.ts'
+import type { Served } from '../../platform/rpc/replica-client.ts'
 import type { ProductGroup } from '../../roles/server/groups.ts'
 import { readProducts } from '../../roles/server/readiness.ts'
 
-/** A group that has answered within this time is not asked again. */
+/** A group that has answered any call within this time, such as one for the cart, is not asked. */
 const TRUST_MS = 500
 /** An outage is known after this time. */
 const LOOK_WITHIN_MS = 5_500
@@ -20,7 +21,6 @@ const SHORT_WAIT_MS = 900
 export class Silence {
   readonly #groups: readonly ProductGroup[]
   readonly #silent = new Set<ProductGroup | undefined>()
-  readonly #answeredAtMs = new Map<ProductGroup, number>()
   /** Purchases share them. */
   readonly #looks = new Map<ProductGroup, Promise<AppError | undefined>>()
 
@@ -38,7 +38,6 @@ export class Silence {
     return call.then(
       (reply) => {
         this.#silent.delete(group)
-        this.#answeredAtMs.set(group, performance.now())
         return reply
       },
       (error: unknown) => {
@@ -58,9 +57,9 @@ export class Silence {
     return new AppError(first.code, { message: first.message, details: first.details })
   }
 
-  #outageOf(group: ProductGroup): Promise<AppError | undefined> | undefined {
-    const answeredAtMs = this.#answeredAtMs.get(group) ?? Number.NEGATIVE_INFINITY
-    if (performance.now() - answeredAtMs < TRUST_MS) return undefined
+  #outageOf(group: ProductGroup & Partial<Served>): Promise<AppError | undefined> | undefined {
+    const sinceServedMs = group.sinceServedMs?.() ?? Number.POSITIVE_INFINITY
+    if (sinceServedMs < TRUST_MS && !this.#silent.has(group)) return undefined
     const open = this.#looks.get(group)
     if (open !== undefined) return open
     const outage = this.watch(group, readProducts(group, LOOK_WITHIN_MS))

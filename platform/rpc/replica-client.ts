@@ -34,7 +34,12 @@ export type CallOptions = {
   readonly idempotent: boolean
 }
 
-export type ReplicaClient<Definition extends ServiceDefinition> = {
+export type Served = {
+  /** How long ago the group has answered a call that needs its majority. */
+  sinceServedMs(): number
+}
+
+export type ReplicaClient<Definition extends ServiceDefinition> = Served & {
   /**
    * Rejects with the AppError of the service. If no replica could serve the call until the
    * deadline, rejects with the last failure, which is definite only if all failures were. See also
@@ -248,6 +253,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
       }
       throw finalError(reason?.error, allDefinite)
     },
+    sinceServedMs: () => outage.sinceServedMs,
     close() {
       isClosed = true
       replicas.close()

@@ -9,6 +9,7 @@ import {
   createReplicaClient,
   needsNoMajority,
   type ReplicaClientOptions,
+  type Served,
 } from '../../platform/rpc/replica-client.ts'
 import { OlderReads } from './older-reads.ts'
 
@@ -58,7 +59,7 @@ export const methodNameOf = (rpc: string): string => rpc.charAt(0).toLowerCase()
 export function createGroupClient<Definition extends ServiceDefinition>(
   serviceDefinition: Definition,
   options: GroupClientOptions & { readonly group: string; readonly longPollMs?: number },
-): GroupClient<Definition> {
+): GroupClient<Definition> & Served {
   const client = createReplicaClient<ServiceDefinition>({ ...options, serviceDefinition })
   const olderReads = new OlderReads(realClocks)
   const { gate, groupName: part = options.group } = options
@@ -88,5 +89,6 @@ export function createGroupClient<Definition extends ServiceDefinition>(
     (request: never, { deadline }: CallOptions) =>
       (gate ? sendGated : send)(name, request, deadline),
   ])
-  return { ...Object.fromEntries(rpcs), close: () => client.close() }
+  const { sinceServedMs, close } = client
+  return { ...Object.fromEntries(rpcs), sinceServedMs, close }
 }

@@ -53,8 +53,9 @@ function connect(ports: readonly number[]) {
     attemptTimeoutMs: 600_000,
   })
   closing.push(() => client.close())
-  return (text: string, deadline: Deadline = unlessOutage(late())) =>
+  const say = (text: string, deadline: Deadline = unlessOutage(late())) =>
     client.call('Say', { text }, { deadline, idempotent: true })
+  return Object.assign(say, { sinceServedMs: client.sinceServedMs })
 }
 
 /** No test lives to see it. */
@@ -72,8 +73,10 @@ it('fails the first call, sends no further ones, and works again after the outag
 
   const patient = say('patient', late())
   await until(() => survivor.calls.includes('patient'), 'a call without the wish goes on trying')
+  expect(say.sinceServedMs()).toBe(Number.POSITIVE_INFINITY)
   survivor.hasMajority = true
   expect(await patient).toMatchObject({ heardBy: 'a' })
+  expect(say.sinceServedMs()).toBeLessThan(Number.POSITIVE_INFINITY)
   await eventually(async () => expect(await say('third')).toMatchObject({ heardBy: 'a' }))
 })
 

@@ -60,6 +60,10 @@ export class OutageWatch {
     return this.#reason
   }
 
+  get sinceServedMs(): number {
+    return this.#options.nowMs() - this.#servedAtMs
+  }
+
   /** This replica has answered a call that needs a majority. */
   served(index: number): void {
     this.#servedAtMs = this.#options.nowMs()

@@ -1,5 +1,5 @@
 /** Purchases while a products group has no majority. */
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { createCheckout } from '../../../buyer/purchase/checkout.ts'
 import { reservations } from '../../../buyer/purchase/owners.ts'
 import { purchaseIn } from '../../../buyer/purchase/services.ts'
@@ -42,6 +42,17 @@ it('a paid purchase is answered when the outage is known, frees its turn, and co
   isOver = true
   await checkout.drain(60_000)
   expect(customers.all(purchases)[0]?.state).toBe('completed')
+})
+
+it('asks a products group before a purchase only if it has answered nothing lately', async () => {
+  let sinceServedMs = 499
+  const getSellerRating = vi.fn(() => Promise.reject(outage))
+  const group = { getSellerRating, sinceServedMs: () => sinceServedMs } as unknown as ProductGroup
+  const owners = reservations([group])
+  expect(await owners.outageOfAll()).toBeUndefined()
+  expect(getSellerRating).not.toHaveBeenCalled()
+  sinceServedMs = 500
+  expect(await owners.outageOfAll()).toMatchObject({ details: { outage: true } })
 })
 
 it('of several groups, one with an outage stops only the purchases that need it', async () => {
