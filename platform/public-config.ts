@@ -14,6 +14,10 @@ export const liveDataDir = '.agora-live'
 /** The file by which a data directory says that it is public, whatever the settings say. */
 export const publicMarkIn = (dataDir: string): string => join(dataDir, 'public.json')
 
+/** The file by which it says that it is a rehearsal, which reaches nobody outside. */
+export const rehearsalMarkIn = (dataDir: string): string =>
+  join(dataDir, 'running-settings', 'rehearsal.json')
+
 /** A stored `.env` may lack PUBLIC. Then the other lines that `./agora init` has written tell. */
 export function publicConfig(read: ConfigReader): PublicConfig {
   const dataDir = read.optional('DATA_DIR') ?? '.agora'

@@ -1,4 +1,5 @@
 /** Connects the consortium to the world: HTTP to partners, gRPC to our own groups. */
+import { existsSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { rootCertificates } from 'node:tls'
 import { AppError } from '../../common/errors.ts'
@@ -7,6 +8,7 @@ import { type ProcessConfig, readCredentials } from '../../platform/config.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
+import { rehearsalMarkIn } from '../../platform/public-config.ts'
 import type { ConsortiumConfig } from './config.ts'
 import type { Home, Send } from './link.ts'
 import { identityOf, signedHeaders } from './signatures.ts'
@@ -34,7 +36,10 @@ export function openHome(
   const feed = createProductsFeed(groups)
   const client = createHttpClient({ anyStatus: true, ca: authorities(config) })
   const { warnings } = createRequestLog(logger)
+  // A rehearsal has no CONSORTIUM, but its copy of the roster names the real partners.
+  const isRehearsal = dataDir !== undefined && existsSync(rehearsalMarkIn(dataDir))
   const send: Send = async (url, { method, target, headers, body }, limits) => {
+    if (isRehearsal) throw new Error('a rehearsal calls nobody')
     const signal = AbortSignal.timeout(Math.max(1, limits.deadline.atUnixMs - Date.now()))
     const answer = await client.http
       .request<Buffer>({

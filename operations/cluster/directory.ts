@@ -13,6 +13,7 @@ import { join, relative, resolve } from 'node:path'
 import { refuseNewer } from '../../common/newer-data.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { processEnvironment } from '../../platform/config.ts'
+import { rehearsalMarkIn } from '../../platform/public-config.ts'
 import { expandHome } from '../../platform/settings/env-file.ts'
 import {
   makePrivateFolder,
@@ -142,7 +143,7 @@ export class ClusterDirectory {
     this.trialSettings = join(this.path, 'trial.json')
     this.runningSettings = join(this.path, 'running-settings')
     this.restoreMark = join(this.runningSettings, 'restore.json')
-    this.rehearsalSettings = join(this.runningSettings, 'rehearsal.json')
+    this.rehearsalSettings = rehearsalMarkIn(this.path)
     this.#record = join(this.path, group === undefined ? 'cluster.json' : `cluster-${group}.json`)
     this.#logs = join(this.path, 'logs')
     this.#openLogs = join(this.path, 'open-logs')

@@ -1,6 +1,11 @@
+import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
-import { afterEach, expect, it, vi } from 'vitest'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { NewerData } from '../../../common/newer-data.ts'
+import { openHome } from '../../../integrations/consortium/http.ts'
+import { createLogger } from '../../../platform/observability/log.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { givenTo, newCluster, withSettings } from '../cluster.ts'
 import { environmentOf } from '../processes/environment.ts'
@@ -35,6 +40,27 @@ it('a rehearsal gets nothing of the real marketplace, also when its settings are
     expect(Object.entries(real).filter(([name, value]) => ofProcess[name] === value)).toEqual([])
     expect(cluster.config).toMatchObject({ currency: 'EUR', backups: undefined, partners: [] })
   }
+})
+
+it('a rehearsal calls no partner, whatever its data says', async () => {
+  const answer = vi.fn((_, response) => response.end())
+  const partner = createServer(answer).listen(0, '127.0.0.1')
+  onTestFinished(() => void partner.close())
+  await once(partner, 'listening')
+  const directory = new ClusterDirectory(temporaryFolder())
+  const call = () => {
+    const logger = createLogger({ name: 'test', level: 'silent' })
+    const home = openHome(newCluster(directory.path, {}).config, logger)
+    const url = `http://127.0.0.1:${(partner.address() as AddressInfo).port}`
+    const limits = { deadline: { atUnixMs: Date.now() + 60_000 }, answerMaxBytes: 10 }
+    return home
+      .send(url, { method: 'GET', target: '/', headers: {}, body: '' }, limits)
+      .finally(home.close)
+  }
+  expect(await call()).toMatchObject({ status: 200 })
+  markRehearsal(directory, {})
+  await expect(call()).rejects.toThrow('a rehearsal calls nobody')
+  expect(answer).toHaveBeenCalledOnce()
 })
 
 it('the settings of a later release are refused', () => {
