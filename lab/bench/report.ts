@@ -44,7 +44,8 @@ export function formatRuns(runs: readonly Run[]): string {
   return [...comparison, formatOverview(runs), ...middle.map(formatRun)].join('\n\n')
 }
 
-const titleOf = ({ load, side }: Run): string => (side === 'this' ? load : `${load}, ${side}`)
+export const titleOf = ({ load, side }: Pick<Run, 'load' | 'side'>): string =>
+  side === 'this' ? load : `${load}, ${side}`
 const speedOf = ({ summary }: Run): number => summary.callsPerSecond
 
 /**

@@ -16,7 +16,7 @@ import { type MixName, mixes } from '../marketplace/mixes.ts'
 import { besideHelp, besideOption } from '../marketplace/setups.ts'
 import { openSides, type Side } from '../marketplace/turns.ts'
 import { Recorder } from '../measure.ts'
-import { describeMachine } from '../report.ts'
+import { describeMachine, titleOf } from '../report.ts'
 import {
   type Condition,
   type ConditionName,
@@ -128,7 +128,7 @@ async function measureLoad(
   })
   const runs: FailureRun[] = []
   for (const { name, cluster, crowd } of scenes) {
-    say(`${load}, ${name}: warming up ...`)
+    say(`${titleOf({ load, side: name })}: warming up ...`)
     cluster?.resume()
     await crowd.gather(mixes[mix], count, signal)
     await crowd.run({ warmUpMs: warmUp * 1_000, measuredMs: 0, signal })
@@ -146,7 +146,8 @@ async function measureLoad(
           signal,
         })
         const figures = `${summary.callsPerSecond.toFixed(0)} calls/s, gap ${summary.longestGapMs.toFixed(0)} ms`
-        say(`${load}, ${scene.name}, ${condition.name}, run ${round}: ${figures}`)
+        const title = titleOf({ load, side: scene.name })
+        say(`${title}, ${condition.name}, run ${round}: ${figures}`)
         runs.push({ load, side: scene.name, condition: condition.name, summary })
       }
       await scene.cluster?.pause()
