@@ -18,6 +18,7 @@ import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { measureTogether } from './marketplace/together.ts'
 import { type MarketplaceFlags, measureInTurns } from './marketplace/turns.ts'
 import { changesBench } from './changes/command.ts'
+import { commandsBench } from './commands/command.ts'
 import { consortiumBench } from './consortium/command.ts'
 import { backupBench } from './history/backup.ts'
 import { historyBench } from './history/command.ts'
@@ -84,6 +85,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(spikeBench())
     .addCommand(overloadBench())
     .addCommand(historyBench())
+    .addCommand(commandsBench())
     .addCommand(backupBench())
     .addCommand(changesBench())
     .addCommand(spaceBench())

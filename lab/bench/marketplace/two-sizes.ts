@@ -23,15 +23,15 @@ export type Probe<Side> = {
 
 /**
  * A row for each probe: its title, its median time on each side, and their ratio. Both clusters are
- * paused before and afterwards.
+ * paused before and afterwards. With `isCold`, no round warms them up.
  */
 export async function timeInTurns<Side extends { readonly cluster: NewCluster }>(
   sides: readonly [large: Side, small: Side],
   probes: readonly Probe<Side>[],
-  { calls, repeat }: Readonly<Record<'calls' | 'repeat', number>>,
+  { calls, repeat, isCold }: Readonly<Record<'calls' | 'repeat', number> & { isCold?: boolean }>,
 ): Promise<string[][]> {
   const runsMs = probes.map((): [number[], number[]] => [[], []])
-  for (let round = 0; round <= repeat; round += 1) {
+  for (let round = isCold ? 1 : 0; round <= repeat; round += 1) {
     say(round === 0 ? 'Warming up ...' : `Run ${round} ...`)
     for (const [number, side] of sides.entries()) {
       side.cluster.resume()

@@ -1,4 +1,4 @@
-/** `./agora bench` of a marketplace, of search and of datagrams: it reports, and leaves nothing. */
+/** `./agora bench` of a marketplace, of search and of commands: it reports, and leaves nothing. */
 import { describe, expect, it } from 'vitest'
 import { packageRoot } from '../../../platform/assets.ts'
 import { linux, needs, program } from '../../../platform/testing/needs.ts'
@@ -49,7 +49,10 @@ describe('./agora bench', needs(linux), () => {
 
   it.each([
     ['search --items 3000 --repeat 5', /\| misspelt \| [\d.]+ \| finds nothing \| [\d.]+ \|/],
-    ['datagrams --seconds 1', /[1-9]\d* datagrams a second/],
+    [
+      'commands --items 20 --orders 20 --photos 1 --repeat 1',
+      /median of [1-9]\d REST reads[^#]*`restore backup`.* \| [\d.]+ \| [\d.]+ \|/,
+    ],
   ])('%s reports, and leaves no process behind', async (words, report) => {
     const { said, ended, processes } = bench(words.split(' '))
     expect(await ended, said.err).toBe(0)
