@@ -11,7 +11,7 @@ export type WatchedPayments<Client = Payments> = {
   readonly payments: Client
   /** For /readyz. Undefined once such a call has been answered again. */
   trouble(): string | undefined
-  /** How long ago any call has succeeded. */
+  /** How long ago any call was answered without an error. */
   sinceAnsweredMs(): number
 }
 

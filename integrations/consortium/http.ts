@@ -5,7 +5,11 @@ import { rootCertificates } from 'node:tls'
 import { AppError } from '../../common/errors.ts'
 import { connectToBooks, createProductsFeed, type GroupsOptions } from '../../db-products/api.ts'
 import { type ProcessConfig, readCredentials } from '../../platform/config.ts'
-import { createHttpClient } from '../../platform/http/client.ts'
+import {
+  createHttpClient,
+  type HttpClient,
+  type HttpClientOptions,
+} from '../../platform/http/client.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { rehearsalMarkIn } from '../../platform/public-config.ts'
@@ -34,12 +38,9 @@ export function openHome(
   const self = identityOf(config.marketplaceName, config.clusterSecret)
   const connected = connectToBooks(groups)
   const feed = createProductsFeed(groups)
-  const client = createHttpClient({ anyStatus: true, ca: authorities(config) })
+  const client = clientForPartners(config, { anyStatus: true })
   const { warnings } = createRequestLog(logger)
-  // A rehearsal has no CONSORTIUM, but its copy of the roster names the real partners.
-  const isRehearsal = dataDir !== undefined && existsSync(rehearsalMarkIn(dataDir))
   const send: Send = async (url, { method, target, headers, body }, limits) => {
-    if (isRehearsal) throw new Error('a rehearsal calls nobody')
     const signal = AbortSignal.timeout(Math.max(1, limits.deadline.atUnixMs - Date.now()))
     const answer = await client.http
       .request<Buffer>({
@@ -86,8 +87,19 @@ export function openHome(
   }
 }
 
+/** In a rehearsal it refuses every call, because the copied roster names the real partners. */
+export function clientForPartners(config: HomeConfig, options: HttpClientOptions): HttpClient {
+  const client = createHttpClient({ ...options, ca: authorities(config) })
+  if (config.dataDir !== undefined && existsSync(rehearsalMarkIn(config.dataDir))) {
+    client.http.interceptors.request.use(() =>
+      Promise.reject(new Error('a rehearsal calls nobody')),
+    )
+  }
+  return client
+}
+
 /** The usual ones, and our own: a partner may have a certificate of either kind. */
-export function authorities({ tls }: HomeConfig): string | undefined {
+function authorities({ tls }: HomeConfig): string | undefined {
   const own = readCredentials(tls)?.ca
   return own && [...rootCertificates, own].join('\n')
 }

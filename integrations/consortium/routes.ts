@@ -9,14 +9,13 @@ import {
   picturePath,
   pictureTypes,
 } from '../../common/pictures.ts'
-import { createHttpClient } from '../../platform/http/client.ts'
 import { beginWaiting } from '../../platform/http/limits.ts'
 import { AddressLimiter } from '../../platform/http/rate-limit.ts'
 import { declareMethods } from '../../platform/http/methods.ts'
 import { requestIdOf } from '../../platform/http/request-id.ts'
 import { sendPicture } from '../../roles/server/site/pictures.ts'
 import { answerPartner, methodsAt } from './answer.ts'
-import { authorities, type HomeConfig, signedHeadersOf } from './http.ts'
+import { clientForPartners, type HomeConfig, signedHeadersOf } from './http.ts'
 import type { Shop } from './link.ts'
 import { basePath, MESSAGE_MAX_BYTES, ORDER_MAX_BYTES } from './messages.ts'
 import type { RosterWatch } from './roster.ts'
@@ -72,7 +71,7 @@ const PICTURES_BURST = 300
 /** Browsers get them from us, so a partner does not see who looks. The hash vouches for them. */
 function servePicturesOfPartners(app: Express, watch: Watch, config: HomeConfig): void {
   // Anybody can ask for pictures. That must not use up what a partner allows our purchases.
-  const { http } = createHttpClient({ socketsMax: 4, ca: authorities(config) })
+  const { http } = clientForPartners(config, { socketsMax: 4 })
   const fetches = new AddressLimiter(PICTURES_PER_SECOND, PICTURES_BURST)
   const kept = new LruMap<string, { type: string; bytes: Buffer }>(PICTURES_KEPT)
   const fetchFrom = async (url: string, hash: string) => {
