@@ -9,7 +9,8 @@ import type { Probe } from '../marketplace/two-sizes.ts'
 import { logins, newSurveyedCluster, type Side } from './side.ts'
 
 const IMPORTED_ROWS = 500
-const lastMonth = new Date(Date.now() - 31 * 86_400_000).toISOString().slice(0, 7)
+/** Day 0 of a month is the last day of the month before. */
+const lastMonth = new Date(new Date().setUTCDate(0)).toISOString().slice(0, 7)
 
 /** `N` stands for a number that has not been used yet. */
 function command(words: string): Probe<Side> {
@@ -35,7 +36,8 @@ const restore: Probe<Side> = {
   title: '`restore backup`, into an empty marketplace',
   time: ({ scope, basePort, time }) =>
     inScope(scope.signal, async (own) => {
-      const empty = await newSurveyedCluster(own).start(basePort + 2 * portsApart)
+      const empty = newSurveyedCluster(own)
+      await empty.start(basePort + 2 * portsApart)
       return await time('restore backup --yes', empty)
     }),
 }

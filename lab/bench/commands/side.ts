@@ -7,7 +7,6 @@ import { promisify } from 'node:util'
 import { demoPassword } from '../../../operations/demo/items.ts'
 import { password } from '../../../operations/demo/people.ts'
 import { assetPath } from '../../../platform/assets.ts'
-import { processEnvironment } from '../../../platform/config.ts'
 import type { Scope } from '../benchmark.ts'
 import { type Size, startFilled } from '../history/fill.ts'
 import { NewCluster, type Target } from '../marketplace/cluster.ts'
@@ -29,7 +28,7 @@ export type Side = {
   /** 1, 2, 3 and so on, for commands that can use an id only once. */
   nextNumber(): number
   /** Runs `./agora` in `folder`, and resolves with its time in ms. Rejects if it fails. */
-  time(words: string, target?: Target): Promise<number>
+  time(words: string, about?: NewCluster): Promise<number>
 }
 
 export function newSurveyedCluster(scope: Scope): NewCluster {
@@ -43,8 +42,8 @@ export async function openSide(size: Size, basePort: number, scope: Scope): Prom
   scope.stops.add(() => rmSync(folder, { recursive: true, force: true }))
   const cluster = newSurveyedCluster(scope)
   const target = await startFilled(cluster, { ...size, basePort }, scope.signal)
-  const time: Side['time'] = async (words, { cluster: { directory } } = target) => {
-    const env = { ...processEnvironment(), DATA_DIR: directory.path, XDG_STATE_HOME: folder }
+  const time: Side['time'] = async (words, about = cluster) => {
+    const env = { ...about.environment, XDG_STATE_HOME: folder }
     const options = { cwd: folder, env, signal: scope.signal, maxBuffer: Number.POSITIVE_INFINITY }
     const startedAtMs = performance.now()
     await promisify(execFile)(assetPath('agora'), words.split(' '), options)

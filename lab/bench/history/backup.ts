@@ -10,12 +10,10 @@ import { promisify } from 'node:util'
 import { Command } from 'commander'
 import { newKey } from '../../../operations/backup/sealed/keys.ts'
 import { assetPath } from '../../../platform/assets.ts'
-import { processEnvironment } from '../../../platform/config.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
 import { startSeaweed } from '../../../platform/object-store/seaweed.ts'
 import { basePortOption, benchmark, inScope, type Report, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
-import type { Target } from '../marketplace/cluster.ts'
 import { Crowd } from '../marketplace/crowd.ts'
 import { mixes } from '../marketplace/mixes.ts'
 import { portsApart } from '../marketplace/turns.ts'
@@ -86,7 +84,8 @@ async function compare(flags: Flags, { signal, stops }: Scope): Promise<Report> 
 
 async function measure(flags: Flags, store: Environment, scope: Scope): Promise<Run[]> {
   const { signal } = scope
-  const target = await startFilled(newSmallestCluster(scope), flags, signal)
+  const cluster = newSmallestCluster(scope)
+  const target = await startFilled(cluster, flags, signal)
   const crowd = new Crowd(target)
   await crowd.gather(mixes.buy, flags.clients, signal)
   const runs: Run[] = []
@@ -94,7 +93,7 @@ async function measure(flags: Flags, store: Environment, scope: Scope): Promise<
     say(`Backup ${runs.length + 1} ...`)
     let taken = { peakBytes: 0, tookMs: 0, size: '' }
     const measuredMs = async (): Promise<void> => {
-      taken = await backUp(target, store, signal)
+      taken = await backUp({ ...cluster.environment, ...store }, signal)
     }
     const { toTheEnd } = await crowd.run({ warmUpMs: 3_000, measuredMs, signal })
     runs.push({ ...taken, calls: toTheEnd.all.calls, failed: toTheEnd.errorCount })
@@ -109,15 +108,14 @@ const printPeak = `data:text/javascript,import { readFileSync } from 'node:fs';
 
 /** `backup --now` does what `up` does in the background, and nothing else shares its memory. */
 async function backUp(
-  { cluster }: Target,
-  store: Environment,
+  env: Environment,
   signal: AbortSignal,
 ): Promise<Pick<Run, 'peakBytes' | 'tookMs' | 'size'>> {
   const startedAtMs = performance.now()
   const { stdout, stderr } = await promisify(execFile)(
     process.execPath,
     ['--import', printPeak, assetPath('dist/launcher/main.js'), 'backup', '--now'],
-    { env: { ...processEnvironment(), ...cluster.environment, ...store }, signal },
+    { env, signal },
   )
   const size = /[\d.]+ [kMG]B/.exec(stderr)?.[0] ?? ''
   const peakBytes = 1_024 * Number(/VmHWM:\s*(\d+)/.exec(stdout)?.[1])

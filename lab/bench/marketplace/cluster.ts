@@ -147,6 +147,12 @@ export class NewCluster {
     return targetOf(asRecorded(this.#directory, this.#settings))
   }
 
+  /** For commands about it. With the settings of this process they could reach a real marketplace. */
+  get environment(): Environment {
+    const { environment } = asRecorded(this.#directory, this.#settings)
+    return { ...this.#settings, ...environment, DATA_DIR: this.#directory.path }
+  }
+
   /** Stops all its processes with SIGSTOP, so that they cost another cluster nothing. */
   async pause(): Promise<void> {
     this.#paused = pidsOf(await findProcesses(this.#directory))

@@ -54,7 +54,10 @@ describe('./agora bench', needs(linux), () => {
       /median of [1-9]\d REST reads[^#]*`restore backup`.* \| [\d.]+ \| [\d.]+ \|/,
     ],
   ])('%s reports, and leaves no process behind', async (words, report) => {
-    const { said, ended, processes } = bench(words.split(' '))
+    const { said, ended, processes } = bench(words.split(' '), {
+      // The address of another marketplace. Nothing answers there.
+      SELLER_SERVERS: `127.0.0.1:${firstPort + 1_900}`,
+    })
     expect(await ended, said.err).toBe(0)
     expect(said.out).toMatch(report)
     expect(processes()).toEqual([])
