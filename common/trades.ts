@@ -20,6 +20,16 @@ export function monthOf(unixMs: number): string {
   return new Date(unixMs).toISOString().slice(0, 7)
 }
 
+/** Oldest first, with those of both ends. */
+export function monthsBetween(fromMs: number, toMs: number): string[] {
+  const months: string[] = []
+  const first = new Date(monthOf(fromMs))
+  for (; first.getTime() <= toMs; first.setUTCMonth(first.getUTCMonth() + 1)) {
+    months.push(monthOf(first.getTime()))
+  }
+  return months
+}
+
 /** `buying`: our buyer buys the partner's items. `selling`: its buyer buys ours. */
 export type Side = 'buying' | 'selling'
 

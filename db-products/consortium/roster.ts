@@ -8,6 +8,7 @@ import { partnerLimits, publicKeyPattern } from '../../common/trades.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import { defineTable, jsonb, type TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command } from '../declare.ts'
 import { partner as name } from '../trades/trades.ts'
 import { ascii } from './fields.ts'
@@ -56,14 +57,22 @@ function put(roster: Roster, tables: TableSession): Outcome<object> {
   return succeed({})
 }
 
-async function setPaused(isPaused: boolean, tables: TableSession): Promise<Outcome<object>> {
+async function setPaused(
+  isPaused: (partner: RosterEntry) => boolean,
+  tables: TableSession,
+): Promise<Outcome<object>> {
   const roster = await rosterIn(tables)
   if (roster.partners.length === 0) return succeed({})
-  return put({ ...roster, partners: roster.partners.map((one) => ({ ...one, isPaused })) }, tables)
+  const partners = roster.partners.map((one) => ({ ...one, isPaused: isPaused(one) }))
+  return put({ ...roster, partners }, tables)
 }
 
 /** A restored copy may be a drill, and has the key of the real marketplace. It must not trade. */
-export const pausePartners = (tables: TableSession): Promise<unknown> => setPaused(true, tables)
+export const pausePartners = (tables: TableSession): Promise<unknown> =>
+  setPaused(() => true, tables)
+
+/** Until a group has this version, it resumes all partners at once. */
+const exceptSinceVersion = 28
 
 const ofOperator = { since: 12, callers: [], reply: (): object => ({}) } as const
 
@@ -115,7 +124,10 @@ export const rosterCalls = {
 
   resumePartners: command('resumePartners', {
     ...ofOperator,
-    shape: z.object({}),
-    apply: (_command, tables) => setPaused(false, tables),
+    shape: z.object({ except: z.array(name).max(partnerLimits.partnersMax).optional() }),
+    async apply({ except = [] }, tables) {
+      const staying = (await isGroupAt(exceptSinceVersion, tables)) ? except : []
+      return await setPaused((one) => one.isPaused && staying.includes(one.name), tables)
+    },
   }),
 }

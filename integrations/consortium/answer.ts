@@ -77,9 +77,11 @@ export async function answerPartner(
   request: Request,
   answering: Answering,
 ): Promise<Answer> {
-  const partner = await senderOf(home, request)
   const { pathname, searchParams } = new URL(`http://partner${request.target}`)
   const { route, id } = routeOf(pathname)
+  // Two marketplaces that are both restored each need the other's statement before they resume.
+  const paused = route === '/statements/{id}' ? (home.paused ?? []) : []
+  const partner = await senderOf({ ...home, partners: [...home.partners, ...paused] }, request)
   const operation = operations[`${request.method === 'HEAD' ? 'GET' : request.method} ${route}`]
   if (operation === undefined) throw new AppError('ROUTE_NOT_FOUND')
   const cursor = parse(tradeShapes.cursor, searchParams.get('cursor') ?? '')

@@ -115,9 +115,12 @@ async function isTrading(home: Home, partner: string): Promise<boolean> {
   return false
 }
 
-/** After a restore. Resolves with the names of those that were paused. */
-export async function resumePartners(home: Home): Promise<string[]> {
-  const names = (home.paused ?? []).map(({ name }) => name)
-  if (names.length > 0) await firstBooks(home).changeRoster('resumePartners', {}, deadlineOf(home))
-  return names
+/** After a restore. Resolves with the names of those that were paused, and are no longer. */
+export async function resumePartners(home: Home, silent: readonly string[]): Promise<string[]> {
+  const paused = (home.paused ?? []).map(({ name }) => name)
+  const except = paused.filter((name) => silent.includes(name))
+  if (except.length === paused.length) return []
+  await firstBooks(home).changeRoster('resumePartners', { except }, deadlineOf(home))
+  const { partners } = await firstBooks(home).readRoster(deadlineOf(home))
+  return partners.flatMap(({ name, isPaused }) => (paused.includes(name) && !isPaused ? name : []))
 }

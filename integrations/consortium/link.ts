@@ -57,6 +57,9 @@ export type Shop = {
   readonly customers: Pick<Customers, 'getAddresses' | 'keepAddress' | 'dropAddresses'>
 }
 
+export const hasAnyPartner = ({ partners, paused = [] }: Home): boolean =>
+  partners.length + paused.length > 0
+
 export const firstBooks = ({ books }: Home): Books => books[0] as Books
 
 /** For one call to a group. */

@@ -16,7 +16,7 @@ import { requestIdOf } from '../../platform/http/request-id.ts'
 import { sendPicture } from '../../roles/server/site/pictures.ts'
 import { answerPartner, methodsAt } from './answer.ts'
 import { clientForPartners, type HomeConfig, signedHeadersOf } from './http.ts'
-import type { Shop } from './link.ts'
+import { hasAnyPartner, type Shop } from './link.ts'
 import { basePath, MESSAGE_MAX_BYTES, ORDER_MAX_BYTES } from './messages.ts'
 import type { RosterWatch } from './roster.ts'
 
@@ -42,10 +42,10 @@ export function routesForPartners(watch: Watch, shop: Shop, config: HomeConfig) 
 
 /** A marketplace without partners has nothing at these paths. */
 function serveMessages(app: Express, watch: Watch, shop: Shop): void {
-  declareMethods(app, ({ path }) => (watch.home.partners.length > 0 ? methodsAt(path) : []))
+  declareMethods(app, ({ path }) => (hasAnyPartner(watch.home) ? methodsAt(path) : []))
   app.use(basePath, async (request, response, next) => {
     const home = await watch.known()
-    if (home.partners.length === 0) return next()
+    if (!hasAnyPartner(home)) return next()
     const { method, originalUrl: target, body = '' } = request
     const methods = methodsAt(basePath + request.path)
     if (methods.length > 0 && !methods.includes(method === 'HEAD' ? 'GET' : method)) return next()

@@ -152,3 +152,25 @@ export function revokedText(partner: string, { units, unconfirmed }: Freed): str
 Our buyers have paid for goods of ${partner}, which may never have heard of it. If it does not come
 back, refund them with ./agora refund: ${unconfirmed.join(' ')}`
 }
+
+export type Resumed = {
+  /** The names of the partners that were paused, and are no longer. */
+  readonly resumed: string[]
+  /** The lost purchases of partners' buyers, with what became of their units. */
+  readonly settled: { readonly purchaseId: string; readonly steps: string[] }[]
+  /** The partners whose statements could not be read. */
+  readonly unread: { readonly name: string; readonly problem: string }[]
+}
+
+export function resumedLines({ resumed, settled, unread }: Resumed): string[] {
+  const lines = [
+    ...settled.map(({ purchaseId, steps }) => `${purchaseId}: ${steps.join('; ')}`),
+    ...(resumed.length > 0 ? [`Trade with ${resumed.join(', ')} goes on within seconds.`] : []),
+    ...unread.map(
+      ({ name, problem }) =>
+        `${name} has not told which units its buyers have paid for: ${problem}. ` +
+        'Resume again when it answers.',
+    ),
+  ]
+  return lines.length > 0 ? lines : ['No partner is paused.']
+}

@@ -6,6 +6,7 @@ import type {
   Overview as PartnersOverview,
   PaidStatement,
   PartnerPayment,
+  Resumed,
 } from '../../integrations/consortium/views.ts'
 import type { BodyOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
@@ -294,7 +295,6 @@ function partnerMethods(api: ApiClient) {
       call('POST /v1/partners/{name}/revoke', { ...slow, params: { name } }),
     removePartner: (name: string): Promise<Freed> =>
       call('POST /v1/partners/{name}/remove', { ...slow, params: { name } }),
-    resumePartners: (): Promise<{ readonly resumed: readonly string[] }> =>
-      call('POST /v1/resume', slow),
+    resumePartners: (): Promise<Resumed> => call('POST /v1/resume', slow),
   }
 }

@@ -51,7 +51,7 @@ function addJoining(route: Routes, own: OwnPlace): void {
     own.keepOwnKey()
     return changed
   })
-  route(operations.resumePartners, async (call) => ({ resumed: await work.resumePartners(call) }))
+  route(operations.resumePartners, (call) => work.resumePartners(call))
 }
 
 function addEndings(route: Routes): void {

@@ -2,13 +2,14 @@
 import { AppError } from '../../common/errors.ts'
 import type { Partner } from '../../integrations/consortium/config.ts'
 import * as joining from '../../integrations/consortium/joining.ts'
-import { firstBooks, type Home } from '../../integrations/consortium/link.ts'
+import { deadlineOf, firstBooks, type Home } from '../../integrations/consortium/link.ts'
 import { revoke } from '../../integrations/consortium/operator.ts'
 import { dueTrades } from '../../integrations/consortium/trade/settle.ts'
-import type { Freed } from '../../integrations/consortium/views.ts'
+import type { Freed, Resumed } from '../../integrations/consortium/views.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import type { OfficeCall } from './office.ts'
 import { withAuditLog } from './audit-log.ts'
+import { takePartnersSales } from './partners-sales.ts'
 
 type Action<Result> = {
   readonly action: string
@@ -76,13 +77,21 @@ export function changePartner(
   })
 }
 
-/** Resolves with the names of those that were paused. */
-export function resumePartners(call: OfficeCall): Promise<string[]> {
+/** A partner stays paused until its statement has told which units its buyers have paid for. */
+export function resumePartners(call: OfficeCall): Promise<Resumed> {
   return once(call, {
     action: 'resume partners',
     subject: 'partners',
-    work: joining.resumePartners,
-    whenDone: () => [],
+    async work(home) {
+      const groups = call.office.productGroups
+      const taken = await takePartnersSales({ home, groups, deadline: () => deadlineOf(home) })
+      const silent = taken.unread.map(({ name }) => name)
+      return { resumed: await joining.resumePartners(home, silent), ...taken }
+    },
+    whenDone({ paused = [] }) {
+      const unread = paused.map(({ name }) => ({ name, problem: 'it has not answered' }))
+      return { resumed: [], settled: [], unread }
+    },
   })
 }
 

@@ -14,7 +14,7 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { areOfOneMarketplace, endWaiting, takeLedger } from '../settle/binding.ts'
-import { takePartnersSales } from '../settle/partners-sales.ts'
+import { settlePartnersSales } from '../settle/partners-sales.ts'
 import { formatSettled, nothingSettled } from '../settle/report.ts'
 import { settle } from '../settle/settle.ts'
 import { summaryOf } from '../backup/backup.ts'
@@ -102,7 +102,7 @@ export async function restore(
 
 /** For parts that are all of one moment, and so need no settling. Only partners can know more. */
 export async function endRestore(cluster: Cluster, options: RestoreOptions): Promise<void> {
-  const report = { ...nothingSettled, ...(await takePartnersSales(cluster)) }
+  const report = { ...nothingSettled, ...(await settlePartnersSales(cluster)) }
   await endWaiting(cluster)
   if (options.json || report.settled.length + report.skipped.length > 0) {
     printResult(options, report, formatSettled(report, cluster.config.currencyDecimals))

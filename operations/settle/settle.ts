@@ -35,7 +35,7 @@ import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
 import { giveBack } from './give-back.ts'
 import { recordLost } from './lost-payments.ts'
 import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
-import { takePartnersSales } from './partners-sales.ts'
+import { settlePartnersSales } from './partners-sales.ts'
 import { isPortalOrder, settlePortalOrder } from './portal-order.ts'
 import { settlePurchase } from './purchase.ts'
 import { formatSettled, type Named, nothingSettled, type SettleReport } from './report.ts'
@@ -64,7 +64,7 @@ export async function settle(cluster: Cluster, options: SettleOptions): Promise<
     const isRestored = await requireSettleable(cluster)
     const run = () => withParts(cluster, (parts) => settleAll(cluster, parts, options))
     const own = await (options.isRecorded && !isRestored ? recordedIfChanging(cluster, run) : run())
-    const { settled, skipped } = isRestored ? await takePartnersSales(cluster) : nothingSettled
+    const { settled, skipped } = isRestored ? await settlePartnersSales(cluster) : nothingSettled
     const report = {
       ...own,
       settled: [...own.settled, ...settled],

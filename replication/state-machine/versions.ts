@@ -14,14 +14,14 @@ import type { Application, Command } from './application.ts'
  * The version of everything that the replicas of a group have in common: tables, rows and commands.
  * Increase it with every change of any of them.
  */
-export const stateVersion = 27
+export const stateVersion = 28
 
 /**
  * A hash of their shapes in this version. If they change, test/formats/formats.test.ts fails and
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = 'f92ffc20cd314e1f'
+export const stateShape = '86b78bba6531a196'
 
 /** The versions that releases have had, oldest first. */
 export const releasedVersions = [1, 9, 14, 20, 24] as const

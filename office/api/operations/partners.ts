@@ -97,7 +97,11 @@ export const resumePartners = define({
   path: '/v1/resume',
   id: 'resumePartners',
   summary: 'Trade again with the partners that a restore has paused',
-  answer: z.object({ resumed: z.array(z.string()) }),
+  answer: z.object({
+    resumed: z.array(z.string()),
+    settled: z.array(z.object({ purchaseId: z.string(), steps: z.array(z.string()) })),
+    unread: z.array(z.object({ name: z.string(), problem: z.string() })),
+  }),
 })
 
 const freed = z.object({ purchases: z.int(), units: z.int(), unconfirmed: z.array(z.string()) })

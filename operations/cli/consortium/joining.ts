@@ -5,7 +5,7 @@ import { isLoopback } from '../../../common/host-port.ts'
 import { publicKeyPattern } from '../../../common/trades.ts'
 import { formatPartner, type Partner } from '../../../integrations/consortium/config.ts'
 import * as joining from '../../../integrations/consortium/joining.ts'
-import { removedText } from '../../../integrations/consortium/views.ts'
+import { removedText, resumedLines } from '../../../integrations/consortium/views.ts'
 import * as partners from '../../../office/work/partners.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
@@ -93,13 +93,9 @@ export function remove(name: string, flags: Flags & { readonly force?: boolean }
 }
 
 export function resume(flags: Flags): Promise<void> {
-  return atHome(flags, async (_, call) => {
-    const resumed = await partners.resumePartners(call)
-    const text =
-      resumed.length > 0
-        ? `Trade with ${resumed.join(', ')} goes on within seconds.`
-        : 'No partner is paused.'
-    print(flags, { resumed }, text)
-    return exitCodes.ok
+  return atHome(flags, async ({ paused = [] }, call) => {
+    const result = await partners.resumePartners(call)
+    print(flags, result, resumedLines(result).join('\n'))
+    return result.resumed.length < paused.length ? exitCodes.error : exitCodes.ok
   })
 }

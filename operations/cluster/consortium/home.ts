@@ -4,7 +4,7 @@ import type { Deadline } from '../../../common/deadline.ts'
 import type { Partner } from '../../../integrations/consortium/config.ts'
 import { openHome } from '../../../integrations/consortium/http.ts'
 import { usualUnitsMax } from '../../../integrations/consortium/joining.ts'
-import type { Home } from '../../../integrations/consortium/link.ts'
+import { hasAnyPartner, type Home } from '../../../integrations/consortium/link.ts'
 import { currentHome } from '../../../integrations/consortium/roster.ts'
 import { identityOf } from '../../../integrations/consortium/signatures.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
@@ -34,8 +34,7 @@ export async function withHome<T>(
 /** False if this machine cannot find out. */
 export async function hasPartners(cluster: Configured): Promise<boolean> {
   if (cluster.config.partners.length > 0) return true
-  const areAny = async ({ partners, paused = [] }: Home) => partners.length + paused.length > 0
-  return await withHome(cluster, areAny).catch(() => false)
+  return await withHome(cluster, async (home) => hasAnyPartner(home)).catch(() => false)
 }
 
 /** What a partner needs to know of us. */

@@ -21,7 +21,7 @@ const root = folderForAll()
 const keyFile = join(root, 'backup.key')
 const address = { name: 'Bo Lind', line1: '12 Main Street', city: 'Boulder', country: 'US' }
 
-type Market = { machine: Machine; report: ReadyReport; seller: SellerClient }
+type Market = { machine: Machine; shape: string[]; report: ReadyReport; seller: SellerClient }
 type Bought = { buyer: BuyerClient; id: string }
 
 const machines: Machine[] = []
@@ -44,11 +44,12 @@ async function open(name: string, port: number, settings: Settings = {}): Promis
     ...settings,
   })
   machines.push(machine)
-  const shape = `--customers 1 --products 1 --sellers 1 --buyers 1 --base-port ${port}`
-  const report = await machine.up(shape.split(' '))
+  const sizes = '--customers 1 --products 1 --sellers 1 --buyers 1'
+  const shape = `${sizes} --base-port ${port}`.split(' ')
+  const report = await machine.up(shape)
   const seller = await newSeller(report)
   await seller.setShipping({ zones: [{ countries: ['US'], first: usd(100), further: usd(0) }] })
-  return { machine, report, seller }
+  return { machine, shape, report, seller }
 }
 
 async function offer({ seller }: Market, name: string, quantity: number): Promise<string> {
@@ -190,5 +191,42 @@ describe('./agora restore --until in a consortium', { ...needs(linux), timeout: 
     expect(out).not.toContain(vase.id)
     await sud.machine.up()
     expect((await sud.seller.getItem(itemId)).item.quantity).toBe(1)
+  })
+
+  it('keeps a partner paused that was away, and takes its units off sale when it is back', async () => {
+    await sud.machine.succeed(['consortium', 'resume'])
+    const itemId = await offer(sud, 'Pot', 3)
+    const stored = await sud.machine.succeed(['backup', '--now'])
+    const [name = ''] = /agora-\S+\.age/.exec(stored.out + stored.said) ?? []
+    const pot = await buy(nord, { Pot: 2 })
+    await nord.machine.succeed(['down'])
+    await sud.machine.succeed(['down', '--purge'])
+    const restored = await sud.machine.run(['restore', '--key', keyFile, '--yes', name])
+    expect(restored.out, restored.said).toContain('Once it answers: ./agora consortium resume')
+    await sud.machine.up()
+    const tooEarly = await sud.machine.run(['consortium', 'resume'])
+    expect(tooEarly).toMatchObject({ code: 1, out: expect.stringContaining('nord has not told') })
+    expect((await json('consortium')).partners).toMatchObject([{ isPaused: true }])
+    expect((await sud.seller.getItem(itemId)).item.quantity).toBe(3)
+
+    await nord.machine.up()
+    const { out } = await sud.machine.succeed(['consortium', 'resume'])
+    expect(out).toContain(`nord/${pot.id}: took 2 × ${itemId} off sale`)
+    expect(out).toContain('Trade with nord goes on')
+    await sud.machine.succeed(['consortium', 'resume'])
+    expect((await sud.seller.getItem(itemId)).item.quantity).toBe(1)
+  })
+
+  it('lets two marketplaces resume that were both restored', async () => {
+    for (const { machine } of [sud, nord]) {
+      await machine.succeed(['backup', 'both.gz'])
+      await machine.succeed(['down', '--purge'])
+    }
+    for (const { machine, shape } of [sud, nord]) {
+      await machine.up(shape)
+      await machine.run(['restore', 'both.gz'])
+    }
+    expect((await json('consortium')).partners).toMatchObject([{ isPaused: true }])
+    expect(await json('consortium', 'resume')).toMatchObject({ resumed: ['nord'], unread: [] })
   })
 })

@@ -1,8 +1,10 @@
 /** The dialogs that add, change, revoke and remove a partner. */
+import { useState } from 'preact/hooks'
 import {
   type Overview,
   type PartnerView,
   removedText,
+  resumedLines,
   revokedText,
 } from '../../../integrations/consortium/views.ts'
 import { Button, Dialog, Field, Notice, TextArea } from '../../kit/components.tsx'
@@ -141,15 +143,27 @@ export function RemovePartner({ partner: { name }, onClose }: OfPartner) {
 
 export function PausedNotice({ partners }: Pick<Overview, 'partners'>) {
   const { isBusy, run } = useAction(toastProblem)
-  if (!partners.some(({ isPaused }) => isPaused)) return null
-  const resume = (
-    <Button isBusy={isBusy} onClick={() => run(() => act(office.resumePartners))}>
+  const [told, setTold] = useState<readonly string[]>([])
+  const resume = () => run(async () => setTold(resumedLines(await act(office.resumePartners))))
+  const button = (
+    <Button isBusy={isBusy} onClick={resume}>
       Resume trade
     </Button>
   )
   return (
-    <Notice tone="warning" action={resume}>
-      This marketplace was restored from a backup. Resume only if it has replaced the real one.
-    </Notice>
+    <>
+      {partners.some(({ isPaused }) => isPaused) && (
+        <Notice tone="warning" action={button}>
+          This marketplace was restored from a backup. Resume only if it has replaced the real one.
+        </Notice>
+      )}
+      {told.length > 0 && (
+        <Notice tone="plain">
+          {told.map((line) => (
+            <p key={line}>{line}</p>
+          ))}
+        </Notice>
+      )}
+    </>
   )
 }

@@ -18,6 +18,7 @@ import { productsApplication } from '../../../../db-products/application.ts'
 import { apply, parse } from '../../../../db-products/calls.fixture.ts'
 import { emptyRoster, rosterCalls, rosterIn } from '../../../../db-products/consortium/roster.ts'
 import { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
+import { groupVersionTable } from '../../../../replication/state-machine/state-tables.ts'
 
 const key = 'k'.repeat(43)
 const line = `nord https://nord.example ${key} 10`
@@ -75,8 +76,21 @@ it('a restore pauses the partners, also through a change, until they are resumed
   await productsApplication('USD').restored?.(tables, { gap: 1_000, atMs: 1 })
   await joining.changePartner(await now(), 'nord', { units: '10' })
   expect(await now('sud', [nord])).toMatchObject({ partners: [], paused: [nord] })
-  expect(await joining.resumePartners(await now())).toEqual(['nord'])
+  expect(await joining.resumePartners(await now(), [])).toEqual(['nord'])
   expect(await now()).toMatchObject({ partners: [nord], paused: [] })
+})
+
+it.each([
+  { version: 28, resumed: ['nord'], paused: [{ name: 'west' }] },
+  { version: 24, resumed: ['nord', 'west'], paused: [] },
+])('a group of version $version resumes $resumed if west is silent', async (expected) => {
+  tables.put(groupVersionTable, { one: true, version: expected.version })
+  await joining.addPartner(await now(), line)
+  await joining.addPartner(await now(), `west https://west.example ${'w'.repeat(43)} 10`)
+  await productsApplication('USD').restored?.(tables, { gap: 1_000, atMs: 1 })
+  expect(await joining.resumePartners(await now(), ['nord', 'west'])).toEqual([])
+  expect(await joining.resumePartners(await now(), ['west'])).toEqual(expected.resumed)
+  expect((await now()).paused).toMatchObject(expected.paused)
 })
 
 it.each([
