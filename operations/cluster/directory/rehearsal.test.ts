@@ -5,6 +5,8 @@ import type { AddressInfo } from 'node:net'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { NewerData } from '../../../common/newer-data.ts'
 import { openHome } from '../../../integrations/consortium/http.ts'
+import { routesForPartners } from '../../../integrations/consortium/routes.ts'
+import { serveApp } from '../../../platform/http/testing.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { givenTo, newCluster, withSettings } from '../cluster.ts'
@@ -60,6 +62,25 @@ it('a rehearsal calls no partner, whatever its data says', async () => {
   expect(await call()).toMatchObject({ status: 200 })
   markRehearsal(directory, {})
   await expect(call()).rejects.toThrow('a rehearsal calls nobody')
+  expect(answer).toHaveBeenCalledOnce()
+})
+
+it("a rehearsal fetches no partner's picture", async () => {
+  const answer = vi.fn((_, response) => response.status(404).end())
+  const partner = await serveApp((app) => void app.use(answer))
+  onTestFinished(() => partner.close(0))
+  const directory = new ClusterDirectory(temporaryFolder())
+  const home = { partners: [{ name: 'nord', urls: [partner.url] }], clock: { steadyMs: () => 0 } }
+  const watch = { home, known: async () => home } as never
+  const askForPicture = async () => {
+    const { config } = newCluster(directory.path, {})
+    const server = await serveApp(routesForPartners(watch, {} as never, config).serve)
+    await fetch(`${server.url}/pictures/nord/${'a'.repeat(64)}`).finally(() => server.close(0))
+  }
+  await askForPicture()
+  expect(answer).toHaveBeenCalledOnce()
+  markRehearsal(directory, {})
+  await askForPicture()
   expect(answer).toHaveBeenCalledOnce()
 })
 
