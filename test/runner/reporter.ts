@@ -94,7 +94,7 @@ export function failuresOf(module: TestModule): string[] {
 }
 
 function firstLineOf(errors: readonly { readonly message: string }[] = []): string {
-  return errors[0]?.message.split('\n')[0]?.slice(0, 600) ?? 'no error is given'
+  return errors[0]?.message.split('\n')[0]?.slice(0, 1_500) ?? 'no error is given'
 }
 
 function reasonOf(test: TestCase): string | undefined {

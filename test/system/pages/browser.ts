@@ -29,12 +29,18 @@ export type Windows = {
 export function useWindows(): Windows {
   let browser: Browser
   const faults: string[] = []
+  const refused: string[] = []
   beforeAll(async () => {
     browser = await startChromium()
   })
   afterEach(async ({ task }) => {
     const [error] = task.result?.errors ?? []
-    if (error !== undefined) error.message += await describeWindows(browser)
+    const calls = refused.splice(0).slice(-5).join(', ') || 'none'
+    if (error !== undefined) {
+      const seen = ` Last refused calls: ${calls}.${await describeWindows(browser)}`
+      // The summary of a run has only the first line.
+      error.message = error.message.replace(/$/m, () => seen)
+    }
     await Promise.all(browser.contexts().map((context) => context.close()))
     expect(faults.splice(0)).toEqual([])
   })
@@ -44,6 +50,9 @@ export function useWindows(): Windows {
       const page = await browser.newPage({ viewport: desktop, locale: 'en-US', reducedMotion })
       page.setDefaultTimeout(timeoutMs)
       onFault(page, (fault) => faults.push(fault))
+      page.on('response', (response) => {
+        if (response.status() >= 400) refused.push(`${response.status()} ${response.url()}`)
+      })
       await page.goto(url)
       return page
     },
@@ -55,7 +64,7 @@ async function describeWindows(browser: Browser): Promise<string> {
   const pages = browser.contexts().flatMap((context) => context.pages())
   const texts = pages.map(async (page) => {
     const text = await page.innerText('body', { timeout: 10_000 }).catch(String)
-    return `\n${page.url()} shows: ${text.replace(/\s+/g, ' ').slice(0, 1_000)}`
+    return ` ${page.url()} shows: ${text.replace(/\s+/g, ' ').slice(0, 1_000)}`
   })
   return (await Promise.all(texts)).join('')
 }
