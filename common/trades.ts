@@ -20,7 +20,7 @@ export function monthOf(unixMs: number): string {
   return new Date(unixMs).toISOString().slice(0, 7)
 }
 
-/** Oldest first, with those of both ends. */
+/** Oldest first, including the months of `fromMs` and `toMs`. */
 export function monthsBetween(fromMs: number, toMs: number): string[] {
   const months: string[] = []
   const first = new Date(monthOf(fromMs))

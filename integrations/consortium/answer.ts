@@ -77,11 +77,14 @@ export async function answerPartner(
   request: Request,
   answering: Answering,
 ): Promise<Answer> {
+  const partner = await senderOf(home, request)
   const { pathname, searchParams } = new URL(`http://partner${request.target}`)
   const { route, id } = routeOf(pathname)
   // Two marketplaces that are both restored each need the other's statement before they resume.
-  const paused = route === '/statements/{id}' ? (home.paused ?? []) : []
-  const partner = await senderOf({ ...home, partners: [...home.partners, ...paused] }, request)
+  if (home.paused?.includes(partner) && route !== '/statements/{id}') {
+    const message = `${home.self.name} was restored, and has not resumed the trade yet`
+    throw new AppError('UNAUTHENTICATED', { message })
+  }
   const operation = operations[`${request.method === 'HEAD' ? 'GET' : request.method} ${route}`]
   if (operation === undefined) throw new AppError('ROUTE_NOT_FOUND')
   const cursor = parse(tradeShapes.cursor, searchParams.get('cursor') ?? '')
@@ -94,12 +97,13 @@ export async function answerPartner(
   )
 }
 
-async function senderOf({ self, partners, clock }: Home, request: Request): Promise<Partner> {
+async function senderOf(home: Home, request: Request): Promise<Partner> {
+  const { self, partners, paused = [], clock } = home
   const refusal = (message: string) => new AppError('UNAUTHENTICATED', { message })
   const claim = claimedSigner({ request })
   if (claim === undefined)
     throw refusal('The request is not signed as docs/operating/consortium.md says')
-  const partner = partners.find(({ name }) => name === claim.name)
+  const partner = [...partners, ...paused].find(({ name }) => name === claim.name)
   if (partner === undefined || !(await isSignedBy(partner, { request }))) {
     throw refusal(`The partners of ${self.name} include no ${claim.name} with this key`)
   }

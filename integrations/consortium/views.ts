@@ -162,14 +162,20 @@ export type Resumed = {
   readonly unread: { readonly name: string; readonly problem: string }[]
 }
 
+const aboutLostSales =
+  "The restore has lost these purchases of partners' buyers, so your sellers have no orders for " +
+  'them. Tell the sellers, who may have deducted the units already, and see "Trades with ' +
+  'partners" in docs/operating/after-a-restore.md.'
+
 export function resumedLines({ resumed, settled, unread }: Resumed): string[] {
   const lines = [
+    ...(settled.length > 0 ? [aboutLostSales] : []),
     ...settled.map(({ purchaseId, steps }) => `${purchaseId}: ${steps.join('; ')}`),
     ...(resumed.length > 0 ? [`Trade with ${resumed.join(', ')} goes on within seconds.`] : []),
     ...unread.map(
       ({ name, problem }) =>
-        `${name} has not told which units its buyers have paid for: ${problem}. ` +
-        'Resume again when it answers.',
+        `The statement of ${name} could not be read (${problem}), so units that its buyers have ` +
+        'paid for may still be on sale. Resume again when it answers, or remove it as a partner.',
     ),
   ]
   return lines.length > 0 ? lines : ['No partner is paused.']

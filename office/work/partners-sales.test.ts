@@ -10,8 +10,6 @@ async function monthsAsked(lastCatalogue: string | undefined): Promise<string[]>
   const clock = { nowMs: () => Date.parse('2027-01-09'), steadyMs: () => 0 }
   const home = {
     self: identityOf('sud', 'our secret'),
-    partners: [],
-    paused: [{ name: 'nord', urls: ['https://nord.example'], publicKey: nord.publicKey }],
     books: [{ read: async (name: string) => (name === 'getCatalogue' ? catalogue : []) }],
     clock,
     send(_url: string, request: Request) {
@@ -20,7 +18,9 @@ async function monthsAsked(lastCatalogue: string | undefined): Promise<string[]>
       return signAnswer(nord, answer, { to: request, nowMs: clock.nowMs() })
     },
   } as never
-  const taken = await takePartnersSales({ home, groups: [], deadline: () => ({ atUnixMs: 0 }) })
+  const partners = [{ ...nord, urls: ['https://nord.example'], unitsMax: 1 }]
+  const deadline = () => ({ atUnixMs: 0 })
+  const taken = await takePartnersSales({ home, partners, groups: [], deadline })
   expect(taken).toEqual({ settled: [], unread: [] })
   return months
 }

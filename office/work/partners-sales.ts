@@ -1,6 +1,6 @@
 /**
  * Takes the units off sale that partners' buyers have paid for in the time that a restore has lost.
- * A partner outlives the disk, as Stripe does, so its statement still has these purchases.
+ * The partner's own statement still has these purchases.
  */
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
@@ -17,6 +17,8 @@ import { takenText } from './money/lost/stock.ts'
 
 type Taking = {
   readonly home: Home
+  /** Reading a statement changes nothing, so these may be paused. */
+  readonly partners: readonly Partner[]
   /** For the next call to a group. */
   deadline(): Deadline
   /** From the first group on. */
@@ -25,16 +27,14 @@ type Taking = {
 
 type Taken = Omit<Resumed, 'resumed'>
 
-/** For a partner whose catalogue has never arrived, or has arrived again since the restore. */
+/** Statements are read from this long before the lost time, whose start is only estimated. */
 const MARGIN_MS = 28 * DAY_MS
 
 /** A repeat does nothing. Throws AppError if one of our own groups does not answer. */
 export async function takePartnersSales(taking: Taking): Promise<Taken> {
-  const { home } = taking
   const taken: Taken = { settled: [], unread: [] }
-  // Reading a statement changes nothing at the partner, so the pause of a restore allows it.
   const read = await Promise.all(
-    [...home.partners, ...(home.paused ?? [])].map(async (partner) => ({
+    taking.partners.map(async (partner) => ({
       name: partner.name,
       sales: await lostSales(partner, taking),
     })),
@@ -53,7 +53,7 @@ export async function takePartnersSales(taking: Taking): Promise<Taken> {
   return taken
 }
 
-/** The lost time begins after the restored state has last had the partner's catalogue. */
+/** The restored state knows when it last heard from the partner. The lost time began later. */
 async function lostSales(
   partner: Partner,
   { home, deadline }: Taking,
@@ -88,16 +88,15 @@ async function takeOffSale(
     const key = { partner, side: 'selling', purchase_id: purchaseId } as const
     if (await home.books[place]?.read('getTrade', key, deadline())) continue
     const sale = { purchaseId, lines, mode: test ? 'test' : 'live', restock: false }
-    const { moved = [] } = await group
-      .countLostUnits({ context: unkeyedContext(), ...sale }, { deadline: deadline() })
-      .catch(unlessRefused)
-    done.push(...moved.map((units) => takenText(units, lines)))
+    try {
+      const request = { context: unkeyedContext(), ...sale }
+      const { moved } = await group.countLostUnits(request, { deadline: deadline() })
+      done.push(...moved.map((units) => takenText(units, lines)))
+    } catch (error) {
+      // The partner has written the sale, and one that makes no sense must not stop the others.
+      if (!(error instanceof AppError) || isRetryable(error)) throw error
+      done.push(`took nothing off sale: ${error.message}`)
+    }
   }
   return done
-}
-
-/** The partner has written the lines, and one that makes no sense must not stop the others. */
-function unlessRefused(error: unknown): { readonly moved?: undefined } {
-  if (error instanceof AppError && !isRetryable(error)) return {}
-  throw error
 }

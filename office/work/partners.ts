@@ -1,5 +1,6 @@
 /** What operators decide about the consortium. */
 import { AppError } from '../../common/errors.ts'
+import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
 import type { Partner } from '../../integrations/consortium/config.ts'
 import * as joining from '../../integrations/consortium/joining.ts'
 import { deadlineOf, firstBooks, type Home } from '../../integrations/consortium/link.ts'
@@ -7,7 +8,7 @@ import { revoke } from '../../integrations/consortium/operator.ts'
 import { dueTrades } from '../../integrations/consortium/trade/settle.ts'
 import type { Freed, Resumed } from '../../integrations/consortium/views.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
-import type { OfficeCall } from './office.ts'
+import { commandLineCall, type OfficeCall } from './office.ts'
 import { withAuditLog } from './audit-log.ts'
 import { takePartnersSales } from './partners-sales.ts'
 
@@ -83,16 +84,31 @@ export function resumePartners(call: OfficeCall): Promise<Resumed> {
     action: 'resume partners',
     subject: 'partners',
     async work(home) {
-      const groups = call.office.productGroups
-      const taken = await takePartnersSales({ home, groups, deadline: () => deadlineOf(home) })
+      const { productGroups: groups, config } = call.office
+      // A restore cannot pause the partners that only CONSORTIUM names.
+      const configured = home.partners.filter((one) => config.partners.includes(one))
+      const partners = [...configured, ...(home.paused ?? [])]
+      const deadline = () => deadlineOf(home)
+      const taken = await takePartnersSales({ home, partners, groups, deadline })
+      for (const sale of taken.settled) await recordTaken(call, sale)
       const silent = taken.unread.map(({ name }) => name)
       return { resumed: await joining.resumePartners(home, silent), ...taken }
     },
     whenDone({ paused = [] }) {
-      const unread = paused.map(({ name }) => ({ name, problem: 'it has not answered' }))
+      const unread = paused.map(({ name }) => ({ name, problem: 'it was asked a moment ago' }))
       return { resumed: [], settled: [], unread }
     },
   })
+}
+
+/** The answer to the operator may get lost, and a repeat takes nothing. */
+function recordTaken(
+  { office, operator }: OfficeCall,
+  { purchaseId, steps }: Resumed['settled'][number],
+): Promise<void> {
+  const note = steps.join('; ').slice(0, REASON_LENGTH_MAX)
+  const entry = { action: 'take off sale', subject: `purchase ${purchaseId}`, note }
+  return withAuditLog({ ...commandLineCall(office), operator }, entry, async () => undefined)
 }
 
 export function revokePartner(call: OfficeCall, name: string, ending: Ending): Promise<Freed> {

@@ -15,13 +15,17 @@ export async function settlePartnersSales(
   const { products: groups, close } = connectSteps(cluster)
   const { settled, unread } = await withHome(
     cluster,
-    (home) => takePartnersSales({ home, groups, deadline: patiently }),
+    (home) => {
+      const partners = [...home.partners, ...(home.paused ?? [])]
+      return takePartnersSales({ home, partners, groups, deadline: patiently })
+    },
     patiently(),
   ).finally(close)
   const skipped = unread.map(
     ({ name, problem }) =>
       `Units that buyers at ${name} have paid for may be on sale again, because its statement ` +
-      `could not be read: ${problem}. Once it answers: ./agora consortium resume`,
+      `could not be read: ${problem}. Once it answers, ./agora consortium resume takes them off ` +
+      'sale, so sellers should not deduct them.',
   )
   return { settled, skipped }
 }

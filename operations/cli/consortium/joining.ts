@@ -93,9 +93,9 @@ export function remove(name: string, flags: Flags & { readonly force?: boolean }
 }
 
 export function resume(flags: Flags): Promise<void> {
-  return atHome(flags, async ({ paused = [] }, call) => {
+  return atHome(flags, async (_, call) => {
     const result = await partners.resumePartners(call)
     print(flags, result, resumedLines(result).join('\n'))
-    return result.resumed.length < paused.length ? exitCodes.error : exitCodes.ok
+    return result.unread.length > 0 ? exitCodes.error : exitCodes.ok
   })
 }

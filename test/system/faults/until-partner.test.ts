@@ -202,18 +202,27 @@ describe('./agora restore --until in a consortium', { ...needs(linux), timeout: 
     await nord.machine.succeed(['down'])
     await sud.machine.succeed(['down', '--purge'])
     const restored = await sud.machine.run(['restore', '--key', keyFile, '--yes', name])
-    expect(restored.out, restored.said).toContain('Once it answers: ./agora consortium resume')
+    expect(restored.out, restored.said).toContain('Once it answers, ./agora consortium resume')
     await sud.machine.up()
     const tooEarly = await sud.machine.run(['consortium', 'resume'])
-    expect(tooEarly).toMatchObject({ code: 1, out: expect.stringContaining('nord has not told') })
+    expect(tooEarly).toMatchObject({ code: 1, out: expect.stringContaining('statement of nord') })
     expect((await json('consortium')).partners).toMatchObject([{ isPaused: true }])
     expect((await sud.seller.getItem(itemId)).item.quantity).toBe(3)
 
     await nord.machine.up()
+    await expect
+      .poll(async () => (await nord.machine.run(['consortium'])).out)
+      .toContain('sud was restored')
     const { out } = await sud.machine.succeed(['consortium', 'resume'])
     expect(out).toContain(`nord/${pot.id}: took 2 × ${itemId} off sale`)
     expect(out).toContain('Trade with nord goes on')
-    await sud.machine.succeed(['consortium', 'resume'])
+    expect((await json('record')).items).toContainEqual(
+      expect.objectContaining({
+        subject: `purchase nord/${pot.id}`,
+        note: `took 2 × ${itemId} off sale`,
+      }),
+    )
+    expect(await json('consortium', 'resume')).toEqual({ resumed: [], settled: [], unread: [] })
     expect((await sud.seller.getItem(itemId)).item.quantity).toBe(1)
   })
 

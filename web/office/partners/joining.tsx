@@ -4,6 +4,7 @@ import {
   type Overview,
   type PartnerView,
   removedText,
+  type Resumed,
   resumedLines,
   revokedText,
 } from '../../../integrations/consortium/views.ts'
@@ -143,8 +144,8 @@ export function RemovePartner({ partner: { name }, onClose }: OfPartner) {
 
 export function PausedNotice({ partners }: Pick<Overview, 'partners'>) {
   const { isBusy, run } = useAction(toastProblem)
-  const [told, setTold] = useState<readonly string[]>([])
-  const resume = () => run(async () => setTold(resumedLines(await act(office.resumePartners))))
+  const [told, setTold] = useState<Resumed>()
+  const resume = () => run(async () => setTold(await act(office.resumePartners)))
   const button = (
     <Button isBusy={isBusy} onClick={resume}>
       Resume trade
@@ -157,9 +158,9 @@ export function PausedNotice({ partners }: Pick<Overview, 'partners'>) {
           This marketplace was restored from a backup. Resume only if it has replaced the real one.
         </Notice>
       )}
-      {told.length > 0 && (
-        <Notice tone="plain">
-          {told.map((line) => (
+      {told && (
+        <Notice tone={told.settled.length + told.unread.length > 0 ? 'warning' : 'good'}>
+          {resumedLines(told).map((line) => (
             <p key={line}>{line}</p>
           ))}
         </Notice>
