@@ -95,4 +95,25 @@ export function consortiumPageTests(three: () => Three): void {
     await press(page, 'Save')
     await see(page, '0 of 7')
   })
+
+  // test/system/faults/until-partner.test.ts has the real restore.
+  it('the operator resumes the trade, and reads what has become of the stock', async () => {
+    const page = await openOffice({ cluster: three().sud, windows }, '/partners')
+    await page.route('**/v1/partners', async (route) => {
+      const overview = await (await route.fetch()).json()
+      overview.partners[0].isPaused = true
+      await route.fulfill({ json: overview })
+    })
+    const json = {
+      resumed: ['nord'],
+      settled: [{ purchaseId: 'nord/p_G-rwVkT0aZ3xQ9mNcEy1Aw', steps: ['took 2 × 1-3 off sale'] }],
+      unread: [{ name: 'est', problem: 'https://est.example does not answer (ECONNREFUSED)' }],
+    }
+    await page.route('**/v1/resume', (route) => route.fulfill({ json }))
+    await press(page, 'Resume trade')
+    await see(page, 'took 2 × 1-3 off sale')
+    await see(page, 'The statement of est could not be read')
+    await look(page, 'partners-resumed')
+    await page.unrouteAll({ behavior: 'ignoreErrors' })
+  })
 }
