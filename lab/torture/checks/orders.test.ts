@@ -75,6 +75,13 @@ it.each([
   expect(answersStay([order], [changed(change)])).toHaveLength(1)
 })
 
+it('lets the date of a shipment go back, and nothing else of it change', () => {
+  const at = (hour: number, more = {}) =>
+    changed({ shipments: [{ ...shipment, shippedAt: `2027-01-09T0${hour}:00:00.000Z`, ...more }] })
+  const found = [at(2), at(4), at(2, { lines: [] })].map((now) => answersStay([at(3)], [now]))
+  expect(found.map(({ length }) => length)).toEqual([0, 1, 1])
+})
+
 it('finds a cent that is not goods plus postage less refunds', () => {
   const check = (total: number, repaid: number, found = order): string[] => {
     const refunds = [{ state: 'completed', total: usd(repaid) }]

@@ -76,7 +76,11 @@ export function answersStay(answers: readonly OrderBody[], orders: readonly Orde
 
 function* lossesSince(answer: OrderBody, now: OrderBody): Generator<string> {
   for (const [place, shipment] of answer.shipments.entries()) {
-    if (!isDeepStrictEqual(shipment, now.shipments[place])) yield `shipment ${place + 1}`
+    const found = now.shipments[place]
+    // What a clock that was ahead has dated gets an earlier date afterwards (decision 0081).
+    const isRedated = found !== undefined && found.shippedAt < shipment.shippedAt
+    const expected = isRedated ? { ...shipment, shippedAt: found.shippedAt } : shipment
+    if (!isDeepStrictEqual(expected, found)) yield `shipment ${place + 1}`
   }
   for (const [place, { itemId, cancelled, returned }] of answer.lines.entries()) {
     if ((now.lines[place]?.cancelled ?? 0) < cancelled) yield `cancelled units of ${itemId}`
