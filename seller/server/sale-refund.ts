@@ -1,5 +1,6 @@
 /** The refund of a sale to one of our buyers. Its order decides it, if it has one. */
 import type { Deadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
 import type { RefundReply__Output } from '../../db-customers/api.ts'
 import type { Groups, WriteContext } from '../../roles/server/groups.ts'
 import { findRefund, refundAtOrder } from '../../roles/server/refunds.ts'
@@ -30,8 +31,13 @@ export async function refundSale(
   if (typeof decided === 'object') return decided
   // A repeat gets its first answer from this, too.
   const opening = { ...wanted, refundId: known?.id ?? wanted.refundId, purchaseId }
-  return await groups.customers.openRefund(
-    { ...opening, context: contextFor('open') },
-    { deadline },
-  )
+  return await groups.customers
+    .openRefund({ ...opening, context: contextFor('open') }, { deadline })
+    .catch((error: unknown) => {
+      // The first try came before the purchase was completed, and its refusal is stored. A buyer
+      // server has opened the refund since. A seller who is told no would refund once more.
+      const isRefused = error instanceof AppError && error.code === 'NOT_REFUNDABLE'
+      if (known && isRefused) return { refund: known, replayed: true }
+      throw error
+    })
 }

@@ -1,4 +1,4 @@
-/** What operators are told when a call fails around an action, and what settling records. */
+/** What operators and sellers are told when a call fails around an action, and what settling records. */
 import { expect, it, vi } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import { usd } from '../../../operations/demo/people.ts'
@@ -8,7 +8,10 @@ import { refundPurchase } from '../../../operations/cli/purchases/refunds.ts'
 import { tier } from '../../../operations/cli/purchases/tier.ts'
 import { newWrite, withDeadline } from '../../../operations/cluster/office/calls.ts'
 import { type Connection, withConnection } from '../../../operations/cli/connection.ts'
+import { until } from '../../../platform/until.ts'
 import type { Customers } from '../../../roles/server/groups.ts'
+import { findRefund } from '../../../roles/server/refunds.ts'
+import { refundSale } from '../../../seller/server/sale-refund.ts'
 import { placed } from '../checkout/shopping.ts'
 import { command } from '../commands.ts'
 import type { OfficeMarket } from './fixture.ts'
@@ -72,6 +75,35 @@ export function lapseRules(market: () => OfficeMarket): void {
       message: expect.stringContaining('The review is decided.'),
       definite: false,
     })
+  })
+
+  it("the repeat of a seller's refund gets it, although its opening was refused at first [K1]", async () => {
+    const { shop, purchaseId } = await placed(market())
+    const key = newWrite().requestId
+    const wanted = {
+      refundId: `r${key.slice(0, 8)}`,
+      purchaseId,
+      sellerId: (await shop.client.me()).id,
+      lines: [{ itemId: shop.itemId, quantity: 1 }],
+      restock: false,
+      from: '',
+      contextFor: (step: string) => ({ requestId: `${key}_${step}` }),
+    }
+    const { office } = market()
+    // The group stores this refusal, as it stores the one for a purchase that is not completed yet.
+    const tooMany = { lines: [{ itemId: shop.itemId, quantity: 99 }] }
+    const refusing = callWith({
+      openRefund: (request, options) =>
+        office.customers.openRefund({ ...request, ...tooMany }, options),
+    })
+    const refund = (groups: typeof office) => refundSale(groups, wanted, withDeadline().deadline)
+    await expect(refund(refusing.office)).rejects.toMatchObject({ definite: false })
+    await until(
+      async () =>
+        Boolean(await findRefund(office.customers, wanted.refundId, withDeadline().deadline)),
+      'a buyer server has opened it',
+    )
+    expect(await refund(office)).toMatchObject({ refund: { id: wanted.refundId }, replayed: true })
   })
 
   it('settle is recorded if it changes something [X9]', async () => {
