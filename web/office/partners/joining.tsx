@@ -160,9 +160,11 @@ export function PausedNotice({ partners }: Pick<Overview, 'partners'>) {
       )}
       {told && (
         <Notice tone={told.settled.length + told.unread.length > 0 ? 'warning' : 'good'}>
-          {resumedLines(told).map((line) => (
-            <p key={line}>{line}</p>
-          ))}
+          <div class="stack tight">
+            {resumedLines(told).map((line) => (
+              <p key={line}>{line}</p>
+            ))}
+          </div>
         </Notice>
       )}
     </>
