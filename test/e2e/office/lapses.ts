@@ -9,7 +9,7 @@ import { tier } from '../../../operations/cli/purchases/tier.ts'
 import { newWrite, withDeadline } from '../../../operations/cluster/office/calls.ts'
 import { type Connection, withConnection } from '../../../operations/cli/connection.ts'
 import { until } from '../../../platform/until.ts'
-import type { Customers } from '../../../roles/server/groups.ts'
+import { type Customers, writeContext } from '../../../roles/server/groups.ts'
 import { findRefund } from '../../../roles/server/refunds.ts'
 import { refundSale } from '../../../seller/server/sale-refund.ts'
 import { placed } from '../checkout/shopping.ts'
@@ -79,17 +79,17 @@ export function lapseRules(market: () => OfficeMarket): void {
 
   it("the repeat of a seller's refund gets it, although its opening was refused at first [K1]", async () => {
     const { shop, purchaseId } = await placed(market())
-    const key = newWrite().requestId
+    const { office } = market()
+    const { idempotency } = commandLineCall(office)
     const wanted = {
-      refundId: `r${key.slice(0, 8)}`,
+      refundId: `r${idempotency.requestIdFor('refund').slice(0, 8)}`,
       purchaseId,
       sellerId: (await shop.client.me()).id,
       lines: [{ itemId: shop.itemId, quantity: 1 }],
       restock: false,
       from: '',
-      contextFor: (step: string) => ({ requestId: `${key}_${step}` }),
+      contextFor: (step: string) => writeContext(idempotency, step),
     }
-    const { office } = market()
     // The group stores this refusal, as it stores the one for a purchase that is not completed yet.
     const tooMany = { lines: [{ itemId: shop.itemId, quantity: 99 }] }
     const refusing = callWith({
