@@ -83,6 +83,8 @@ async function openRole(role: Role) {
   let failure: Failure = {}
   const answer = async (rpc: string): Promise<unknown> => {
     if (failure.rpc === rpc && failure.refuses !== undefined) throw failure.refuses
+    // A group that refuses to open a refund does not have it.
+    if (failure.rpc === 'openRefund' && rpc === 'getRefund') throw new AppError('REFUND_NOT_FOUND')
     // Calls about stores answer with JSON, or with a list of it.
     const json = rpc.startsWith('list') ? [] : '{"id":7}'
     const totals = allOf({ available: failure.hasBalance ? 100 : 0 })
