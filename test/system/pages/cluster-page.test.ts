@@ -116,7 +116,8 @@ describe('the cluster page', needs(browser), () => {
 
     // Not through the many writes since then.
     await press(page, 'Step back')
-    await page.getByRole('log').locator('[aria-current=step]').waitFor()
+    // All steps of the moment that is shown are marked, and two can have the same time.
+    await page.getByRole('log').locator('[aria-current=step]').first().waitFor()
     await click(
       page
         .getByRole('log')
