@@ -68,11 +68,12 @@ async function pair(kind: 'streams' | 'idle connections') {
   onTestFinished(() => idle.close())
   if (kind === 'idle connections') idle.setPeers(members.slice(1))
   ;(peers[0] ?? idle).onSuspect((id, hint) => hint === 'refused' && suspected.push(id))
-  peers[0]?.onMessage(() => (heard += 1))
+  peers[0]?.onMessage((_from, message) => (heard = message[0] ?? 0))
   const count = () => (kind === 'streams' ? heard : proxies[1].counts.answered)
   const untilConnected = async (before = count()): Promise<void> => {
     await eventually(() => {
-      peers[1]?.send(memberId(0), Uint8Array.of(1))
+      // Each wait has its own number, because messages from before a cut may still arrive.
+      peers[1]?.send(memberId(0), Uint8Array.of(before + 1))
       expect(count()).toBeGreaterThan(before)
     })
   }
