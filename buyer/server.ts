@@ -172,6 +172,7 @@ const app = createShopApp({ ...shop, readiness, others, site }, (api) =>
     config,
     cache,
     buy,
+    sendCode: mailer.sendCode,
     cancel: createCancel({ ports, serverName: name, report }),
     awaitOutcome: createOutcomes(ports),
     quoteAt: consortium.quote,

@@ -71,6 +71,14 @@ export const errorTable = {
   FORBIDDEN: row('permissionDenied', 403, 'This is not allowed'),
   ACCOUNT_RESTRICTED: row('permissionDenied', 403, 'This account cannot trade now'),
   LINK_INVALID: row('failedPrecondition', 410, 'This link has expired, or was used already'),
+  WRONG_CODE: row('permissionDenied', 403, 'This is not the code that we have sent'),
+  CODE_EXPIRED: row('failedPrecondition', 410, 'This code works no more; ask for a new one'),
+  CARD_DIGITS_REQUIRED: row(
+    'permissionDenied',
+    403,
+    'This needs the last four digits of a card that has paid for an order of the account',
+  ),
+  MAIL_UNAVAILABLE: row('failedPrecondition', 409, 'No email can be sent at the moment'),
   RATE_LIMITED: row('resourceExhausted', 429, 'Too many attempts', 'later'),
 
   // Something does not exist, or is not in the state that the request needs.

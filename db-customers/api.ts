@@ -2,6 +2,7 @@
  * The customers group as other processes call it: one method for each rpc of customers.proto. Any
  * replica answers; errors are AppErrors.
  */
+import { codesSinceVersion } from '../common/email-codes.ts'
 import { loadService } from '../platform/rpc/proto.ts'
 import { type Since, withSince } from '../platform/rpc/since.ts'
 import { createFeedClient, type FeedClient } from '../replication/feed/client.ts'
@@ -31,8 +32,10 @@ export function createCustomersClient(options: GroupClientOptions): CustomersCli
   return createGroupClient(customersDefinition(), { ...options, group: 'customers' })
 }
 
-/** Which requests wait for the group's upgrade. None has anything that the latest release lacks. */
-const since: Since<CustomersDefinition> = {}
+/** Which requests wait for the group's upgrade. */
+const since: Since<CustomersDefinition> = {
+  ResetPassword: ({ cardLast4 }) => (cardLast4 ? codesSinceVersion : 0),
+}
 
 export function customersDefinition(): CustomersDefinition {
   return withSince(

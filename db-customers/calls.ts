@@ -1,9 +1,10 @@
 /** Every call of the customers group. The capabilities declare them (declare.ts). */
 import type { CommandOf } from '../replication/replica/declarations.ts'
 import { accountCalls } from './accounts/calls.ts'
+import { codeCalls } from './accounts/codes.ts'
 import { hiddenQueries } from './accounts/hidden.ts'
 import { passwordCalls } from './accounts/passwords.ts'
-import { signUpCalls } from './accounts/sign-up.ts'
+import { signUpCalls } from './accounts/unproven.ts'
 import { addressCalls } from './addresses/calls.ts'
 import { bindingCalls } from './binding.ts'
 import { cartCalls } from './carts/calls.ts'
@@ -41,6 +42,7 @@ import { shopQueries } from './shops/queries.ts'
 
 export const customersCalls = {
   ...accountCalls,
+  ...codeCalls,
   ...signUpCalls,
   ...hiddenQueries,
   ...passwordCalls,

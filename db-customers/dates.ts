@@ -3,7 +3,7 @@ import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import { mails } from '../replication/mail/rows.ts'
 import type { SetBack } from '../replication/state-machine/application.ts'
 import { limiting, type Redating, redating } from '../replication/state-machine/redate.ts'
-import { accounts, attempts } from './accounts/tables.ts'
+import { accounts, attempts, lastLogins } from './accounts/tables.ts'
 import { claims } from './claims.ts'
 import { outbox } from './mail/tables.ts'
 import { actions, operators, operatorTotp, salesByHour } from './office/tables.ts'
@@ -32,6 +32,7 @@ const futureActivitySql = 'DELETE FROM state.activity WHERE expires_at_ms > $1'
 
 const redatings: readonly Redating[] = [
   redating(accounts, { columns: ['created_at_ms'], inJson: { hidden: ['untilMs'] } }),
+  redating(lastLogins, { columns: ['at_ms'] }),
   redating(shops, { inJson: { former_names: ['untilMs'] } }),
   redating(sessions, {
     columns: ['started_at_ms', 'last_activity_ms'],

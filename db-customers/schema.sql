@@ -44,6 +44,11 @@ CREATE TABLE IF NOT EXISTS state.usernames (
   PRIMARY KEY (role, username_key)
 );
 
+CREATE TABLE IF NOT EXISTS state.last_logins (
+  buyer_id bigint PRIMARY KEY,
+  at_ms    bigint NOT NULL
+);
+
 -- shops/tables.ts explains this table and the next.
 CREATE TABLE IF NOT EXISTS state.shops (
   seller_id    bigint PRIMARY KEY,

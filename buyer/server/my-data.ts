@@ -12,7 +12,7 @@ import {
   type Reader,
 } from '../../roles/server/accounts/download.ts'
 import { HIDDEN_WORDS, readHidden } from '../../roles/server/accounts/hidden.ts'
-import type { AccountView } from '../../roles/server/accounts/operations.ts'
+import type { AccountView } from '../../roles/server/accounts/begin-session.ts'
 import { readVisibleOrderBodies, recipientFields } from '../../roles/server/order-bodies.ts'
 import { moneyOf, timeOf } from '../../roles/server/wire.ts'
 import { buyer, purchase } from '../api/bodies.ts'

@@ -1,6 +1,7 @@
 /** All REST operations for buyers, in the order of the documentation. */
 import type { Account__Output } from '../../db-customers/api.ts'
 import type { Api } from '../../platform/http/api.ts'
+import { addCodeOperations } from '../../roles/server/accounts/code-operations.ts'
 import { addAccountOperations } from '../../roles/server/accounts/operations.ts'
 import { addCategories } from '../../roles/server/categories.ts'
 import { addMarketplace } from '../../roles/server/marketplace.ts'
@@ -34,7 +35,9 @@ export function addBuyerOperations(bare: Api, given: Omit<BuyerOptions, 'sellerN
   addCatalogOperations(catalogue, options)
   addShops(catalogue, options)
   addCategories(catalogue, options.settings)
-  addAccountOperations(api, options, { body: buyerBody, schema: buyer })
+  const view = { body: buyerBody, schema: buyer }
+  addAccountOperations(api, options, view)
+  addCodeOperations(api, options, view)
   addMyData(api, options, buyerBody)
   addVoteOperations(api, options)
   addReports(api, options)

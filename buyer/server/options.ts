@@ -1,5 +1,6 @@
 /** What the operations for buyers work with. */
 import type { QuoteAtPartner } from '../../integrations/consortium/consortium.ts'
+import type { SendCode } from '../../roles/server/accounts/code-operations.ts'
 import type { ProcessConfig } from '../../platform/config.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
 import type { RoleOptions } from '../../roles/server/process.ts'
@@ -16,6 +17,8 @@ export type BuyerOptions = RoleOptions<ProcessConfig & BuyerConfig> & {
   readonly cancel: Cancel
   readonly awaitOutcome: AwaitOutcome
   readonly sellerName: SellerName
+  /** Undefined: there is no mail server. */
+  readonly sendCode?: SendCode | undefined
   readonly metrics?: Metrics
   /** Default: one of their own. */
   readonly cache?: AnswerCache

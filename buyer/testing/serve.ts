@@ -36,6 +36,12 @@ export function buyerServer(groups: Groups, parts: Parts = {}): Promise<Served> 
   const config = testConfig(buyerConfig, variables)
   const buy = createBuy({ customers: groups.customers, config, checkout, serverName: 'buyer-0' })
   return serveInTest('buyer', config, (api) =>
-    addBuyerOperations(api, { ...roleOptions('BUYER', groups, config), buy, cancel, awaitOutcome }),
+    addBuyerOperations(api, {
+      sendCode: async () => {},
+      ...roleOptions('BUYER', groups, config),
+      buy,
+      cancel,
+      awaitOutcome,
+    }),
   )
 }

@@ -18,7 +18,7 @@ export function mailboxOf(address: string): string {
   return `${local.replace(/\+.*/, '').replaceAll('.', '')}@${domain}`
 }
 
-/** A buyer who signs up with an address gets a username that nobody has to know. */
+/** A buyer who logs in with a code gets a username that nobody has to know. */
 export const generatedUsername = (hex: string): string => `buyer-${hex.slice(0, 16)}`
 
 export const isGeneratedUsername = (username: string): boolean =>

@@ -1,6 +1,6 @@
 /**
- * An unconfirmed address may be mistyped, so a stranger may reset the password through it. The
- * account keeps its orders then, but its holder no longer sees who has placed them. Sellers do.
+ * In 0.5.0, whoever read an unconfirmed address could reset the password through it. Such an account
+ * has kept its orders, but its holder does not see who has placed them. Sellers do.
  */
 import { z } from 'zod'
 import { UNNAMED_BUYER } from '../../common/office/mail.ts'
@@ -13,7 +13,7 @@ import { query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { AccountRow } from './tables.ts'
 
-/** The account without its name, and with all that its holder has entered so far marked as hidden. */
+/** For old log entries: the account without its name, and with all earlier entries hidden. */
 export async function withDetailsHidden(
   account: AccountRow,
   tables: TableSession,

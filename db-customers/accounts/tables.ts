@@ -73,6 +73,14 @@ export const usernames = defineTable({
   columns: { role: text<Role>(), username_key: 'text', account_id: 'bigint' },
 })
 
+/** Of several accounts with one address, a code leads into the one that was used last. */
+export const lastLogins = defineTable({
+  name: 'state.last_logins',
+  key: ['buyer_id'],
+  columns: { buyer_id: 'bigint', at_ms: 'bigint' },
+  isReadOnce: true,
+})
+
 export const attempts = defineTable({
   name: 'state.attempts',
   key: ['kind', 'address', 'role', 'username_key'],
@@ -85,8 +93,10 @@ export const attempts = defineTable({
       | 'link_asked_at_address'
       | 'links_in_hour'
       | 'links_in_day'
+      | 'code_tried'
+      | 'card_digits_tried'
     >(),
-    /** For mails, a digest of the mailbox (mail/rows.ts). */
+    /** For mails, a digest of the mailbox (mail/rows.ts). For the tries of a code, its id. */
     address: 'text',
     /** Empty, as username_key is, in counts per address. */
     role: text<Role | ''>(),

@@ -6,7 +6,7 @@ import { DELETED_NAME } from '../../common/office/standing.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { mailsOfAccount } from '../../replication/mail/rows.ts'
 import { type BulkChange, changeSome } from '../../replication/state-machine/steps.ts'
-import { type AccountRow, accounts, attempts, usernames } from '../accounts/tables.ts'
+import { type AccountRow, accounts, attempts, lastLogins, usernames } from '../accounts/tables.ts'
 import { notes } from '../addresses/notes.ts'
 import { addresses } from '../addresses/tables.ts'
 import { savedCarts } from '../carts/tables.ts'
@@ -33,6 +33,7 @@ const ofAnyAccount: readonly BulkChange[] = [
 /** $1: the id. The feed shows neither the facts of a purchase, with its IP address, nor the note. */
 const ofBuyers: readonly BulkChange[] = [
   { table: addresses, where: 'buyer_id = $1' },
+  { table: lastLogins, where: 'buyer_id = $1' },
   { table: notes, where: 'buyer_id = $1' },
   { table: savedCarts, where: 'buyer_id = $1' },
   { table: itemReports, where: 'buyer_id = $1' },

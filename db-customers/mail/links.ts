@@ -1,5 +1,6 @@
 /** Sets and confirms the e-mail address of an account. resets.ts resets a password through it. */
 import { z } from 'zod'
+import { codesSinceVersion } from '../../common/email-codes.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { CONFIRMATION_NEEDS_PASSWORD, type LinkKind } from '../../common/office/mail.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
@@ -129,14 +130,16 @@ async function confirmEmail(
   tables.put(emails, { ...email, address: after, pending: null, revision: email.revision + 1 })
   if (!(await isGroupAt(noticesSinceVersion, tables))) return succeed({})
   const isFirst = before === null && (await formerEmailsOf(account, tables)).length === 0
-  const hasHadMails = signUp?.address === after
+  // An old log entry repeats the mails of a sign-up if another address is confirmed.
+  const isRecent = await isGroupAt(codesSinceVersion, tables)
+  const hasHadMails = isRecent ? signUp !== undefined : signUp?.address === after
   if (isFirst && !hasHadMails && account.role === 'buyer')
     await mailRecentPurchases(account.id, tables, groupTimeMs)
   await retireAddress(account, { before, after }, tables, groupTimeMs)
   return succeed({})
 }
 
-type Followed = {
+export type Followed = {
   readonly account: AccountRow
   readonly email: EmailRow
   readonly signUp: SignUpRow | undefined

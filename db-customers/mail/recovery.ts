@@ -1,9 +1,14 @@
-/** Gives a stolen account back. Only an address that it has had will do, so no stranger can ask. */
+/**
+ * Gives back an account that was stolen, or whose unproven address cannot reset it. Only an address
+ * that it has had will do, so no stranger can ask.
+ */
 import { z } from 'zod'
+import { codesSinceVersion } from '../../common/email-codes.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { LOCKED_PASSWORD } from '../../common/office/standing.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { accounts } from '../accounts/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -11,7 +16,8 @@ import { endsSessions } from '../sessions/lease.ts'
 import { removeSession, sessionsOfAccount } from '../sessions/rows.ts'
 import { formerEmailsOf } from './notices.ts'
 import { emailKey, stampOf } from './rows.ts'
-import { emails, formerEmails } from './tables.ts'
+import { mailedAddress, signUpOf } from './sign-ups.ts'
+import { emails, formerEmails, signUps } from './tables.ts'
 
 const recovery = z.object({ account: field.accountKey, email: field.email })
 
@@ -36,10 +42,15 @@ async function recoverAccount(
   if (account === undefined) return refuse('ACCOUNT_NOT_FOUND')
   const before = await tables.get(emails, emailKey(key))
   const former = await formerEmailsOf(key, tables)
-  const owners = former.find(({ address }) => address.toLowerCase() === wanted.toLowerCase())
+  const isRecent = await isGroupAt(codesSinceVersion, tables)
+  const signUp = isRecent ? await signUpOf(before, tables) : undefined
+  const unproven = signUp && mailedAddress(before, signUp)
+  const known = unproven ? [{ address: unproven, expires_at_ms: 0 }] : former
+  const owners = known.find(({ address }) => address.toLowerCase() === wanted.toLowerCase())
   if (before === undefined || owners === undefined) {
     return refuse('ILLEGAL_TRANSITION', { message: 'That is no former address of this account' })
   }
+  if (signUp) tables.remove(signUps, signUp)
   // Those that came after it are the thief's.
   for (const row of former) {
     if (row.expires_at_ms >= owners.expires_at_ms) tables.remove(formerEmails, row)

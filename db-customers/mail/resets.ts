@@ -1,8 +1,10 @@
 /** Sends the link that resets a forgotten password, and sets the new one. */
 import { z } from 'zod'
-import { type Outcome, succeed } from '../../common/errors.ts'
+import { codesSinceVersion } from '../../common/email-codes.ts'
+import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
+import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { forgetFailedLogins, keyOfEmail } from '../accounts/attempts.ts'
 import { withDetailsHidden } from '../accounts/hidden.ts'
@@ -11,10 +13,23 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { endsSessions } from '../sessions/lease.ts'
 import { removeSession, sessionsOfAccount } from '../sessions/rows.ts'
-import { followLink, limitsOfClient, link, tooMany } from './links.ts'
+import { type Followed, followLink, limitsOfClient, link, tooMany } from './links.ts'
 import { notify } from './notices.ts'
-import { accountsWithEmailSql, emailKey, stampOf, takeAttempt, takeResetLink } from './rows.ts'
-import { mailedAddress, reachableSignUpsSql, signUpOf, signUpsSinceVersion } from './sign-ups.ts'
+import {
+  accountsWithEmailSql,
+  emailKey,
+  limitOfCardDigits,
+  stampOf,
+  takeAttempt,
+  takeResetLink,
+} from './rows.ts'
+import {
+  mailedAddress,
+  reachableSignUpsSql,
+  signUpOf,
+  signUpsSinceVersion,
+  unprovenBuyerOf,
+} from './sign-ups.ts'
 import { type EmailRow, emails, type SignUpRow, signUps } from './tables.ts'
 
 /** Before this version, a reset leaves the counts of failed logins as they are. */
@@ -27,7 +42,14 @@ const forgotten = z.object({
   client: field.clientLimit,
 })
 
-const reset = z.object({ link, passwordHash: field.passwordHash })
+const reset = z.object({
+  link,
+  passwordHash: field.passwordHash,
+  cardLast4: unlessEmpty(z.string().regex(/^\d{4}$/)),
+})
+
+/** Wrong digits succeed too, because a refusal could not count them. */
+type ResetOutcome = { readonly hasWrongDigits?: true }
 
 export const resetCalls = {
   askForReset: command('askForReset', {
@@ -43,10 +65,14 @@ export const resetCalls = {
     ...endsSessions,
     since: 13,
     callers: ['sellers', 'buyers'],
-    refusals: ['LINK_INVALID'],
+    refusals: ['LINK_INVALID', 'CARD_DIGITS_REQUIRED'],
     shape: reset,
     apply: resetPassword,
-    reply: (_, replayed) => ({ replayed }),
+    reply({ hasWrongDigits }, replayed) {
+      if (!hasWrongDigits) return { replayed }
+      const message = 'No order of this account was paid with a card that ends in these digits'
+      throw new AppError('CARD_DIGITS_REQUIRED', { message })
+    },
   }),
 }
 
@@ -82,13 +108,18 @@ async function accountsNamed(
   return [...new Set([...(named ? [named.account_id] : []), ...holders, ...others])]
 }
 
-/** Those with orders, so that none is lost. Otherwise the newest, unless the address has a holder. */
+/** One link serves all unproven accounts of the address, because the card's digits choose one. */
 async function signedUp(
   address: string,
   holders: readonly number[],
   tables: TableSession,
 ): Promise<number[]> {
   if (!(await isGroupAt(signUpsSinceVersion, tables))) return []
+  if (await isGroupAt(codesSinceVersion, tables)) {
+    const id = await unprovenBuyerOf({ address }, tables)
+    return id === undefined ? [] : [id]
+  }
+  // An old log entry sends a link to those with orders, or else to the newest.
   const { rows } = await tables.select(reachableSignUpsSql, [address])
   const found = rows as SignUpRow[]
   const buyers = found.filter(({ has_bought }) => has_bought)
@@ -97,20 +128,43 @@ async function signedUp(
 }
 
 async function resetPassword(
-  body: z.output<typeof reset>,
+  { link: used, passwordHash, cardLast4 }: z.output<typeof reset>,
   tables: TableSession,
   groupTimeMs: number,
-): Promise<Outcome<object>> {
-  const found = await followLink('reset', body.link, tables, groupTimeMs)
+): Promise<Outcome<ResetOutcome>> {
+  const found = await followLink('reset', used, tables, groupTimeMs)
   if (!found.ok) return found
-  const { email, signUp } = found.value
-  let account = { ...found.value.account, password_hash: body.passwordHash }
-  for (const one of await sessionsOfAccount(email, tables)) removeSession(one, tables)
-  if (signUp) {
-    // Now the account's only holder reads that mailbox, which is what a confirmation shows.
-    tables.remove(signUps, signUp)
-    account = await withDetailsHidden(account, tables, groupTimeMs)
+  const { account, signUp } = found.value
+  if (signUp === undefined) return await setPassword(found.value, passwordHash, tables, groupTimeMs)
+  if (!(await isGroupAt(codesSinceVersion, tables))) {
+    // An old log entry needs no digits, and hides what came before.
+    const hidden = await withDetailsHidden(account, tables, groupTimeMs)
+    return await setPassword({ ...found.value, account: hidden }, passwordHash, tables, groupTimeMs)
   }
+  // The address may be mistyped, so its reader must know something that no mail has shown.
+  if (cardLast4 === undefined) return refuse('LINK_INVALID')
+  if ((await takeAttempt([limitOfCardDigits(account)], tables, groupTimeMs)) > 0) {
+    const message = 'Too many digits were tried. Ask the marketplace to give you the account back'
+    return refuse('CARD_DIGITS_REQUIRED', { message })
+  }
+  const id = await unprovenBuyerOf({ address: signUp.address, cardLast4 }, tables)
+  const email = id && (await tables.get(emails, emailKey({ role: 'buyer', id })))
+  if (!email) return succeed({ hasWrongDigits: true })
+  const payer = await accountAt('buyer', email.account_id, tables)
+  const hers = { account: payer, email, signUp: await signUpOf(email, tables) }
+  return await setPassword(hers, passwordHash, tables, groupTimeMs)
+}
+
+async function setPassword(
+  { account: before, email, signUp }: Followed,
+  passwordHash: string,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<ResetOutcome>> {
+  const account = { ...before, password_hash: passwordHash }
+  for (const one of await sessionsOfAccount(email, tables)) removeSession(one, tables)
+  // Now the account's only holder reads that mailbox, which is what a confirmation shows.
+  if (signUp) tables.remove(signUps, signUp)
   const address = mailedAddress(email, signUp)
   tables.put(accounts, account)
   // Whoever knew the old password may have asked for the pending address.

@@ -67,16 +67,37 @@ export type Limit = {
  * apart too: `setEmail` refuses at its limit, which would tell who has just signed up.
  */
 type Counted =
-  LinkKind | 'sign_up' | 'reset_unconfirmed' | 'reset_unconfirmed_bought' | 'order_unconfirmed'
+  | LinkKind
+  | 'code'
+  | 'sign_up'
+  | 'reset_unconfirmed'
+  | 'reset_unconfirmed_bought'
+  | 'order_unconfirmed'
 
 /** However many accounts name a mailbox. The kinds count apart, so none can block another. */
 export function limitsOfMailbox(kind: Counted, address: string): Limit[] {
-  const [hourly, daily] = kind === 'order_unconfirmed' ? [10, 20] : [3, 6]
+  const [hourly, daily] = kind === 'order_unconfirmed' || kind === 'code' ? [10, 20] : [3, 6]
   const key = { address: digestOf(mailboxOf(address)), role: '', username_key: kind } as const
   return [
     { key: { ...key, kind: 'links_in_hour' }, max: hourly, windowSeconds: 3_600 },
     { key: { ...key, kind: 'links_in_day' }, max: daily, windowSeconds: 86_400 },
   ]
+}
+
+/** One client gets only half of a mailbox's codes, so a stranger cannot use up those of its owner. */
+export function limitsOfCodes(address: string, clientAddress: string): Limit[] {
+  const ofClient = limitsOfMailbox('code', address).map(({ key, max, windowSeconds }) => ({
+    key: { ...key, address: digestOf(key.address, clientAddress) },
+    max: max / 2,
+    windowSeconds,
+  }))
+  return [...limitsOfMailbox('code', address), ...ofClient]
+}
+
+/** For all reset links that an unproven account ever gets. So one card in 2,000 could be guessed. */
+export function limitOfCardDigits({ role, id }: Addressee): Limit {
+  const key = { kind: 'card_digits_tried', address: '', role, username_key: `${id}` } as const
+  return { key, max: 5, windowSeconds: 100 * 365 * 86_400 }
 }
 
 /**

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import type { MailKind } from '../../common/office/mail.ts'
+import { LOCKED_PASSWORD } from '../../common/office/standing.ts'
 import {
   cutPage,
   findRows,
@@ -142,6 +143,7 @@ async function findContacts(
       confirmStamp: stampOf('confirm', account, email),
       resetStamp: stampOf('reset', account, email, signUp),
       signUpEmail: signUp?.address ?? '',
+      lacksPassword: account.password_hash === LOCKED_PASSWORD,
       formerEmails: former.map(({ number, address }) => ({ number, address })),
     }
   })

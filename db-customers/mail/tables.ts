@@ -21,8 +21,8 @@ export const emails = defineTable({
 export type EmailRow = RowOf<typeof emails>
 
 /**
- * The address that a buyer has signed up with, until the account confirms one. It is a login name.
- * While it is the pending address, it also gets mails about orders, and resets the password.
+ * The address that a buyer has signed up with in 0.5.0, until the account confirms one. It is a login
+ * name. While it is the pending address, it is also told that an order has news, and gets reset links.
  */
 export const signUps = defineTable({
   name: 'state.sign_ups',

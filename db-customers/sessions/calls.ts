@@ -3,11 +3,13 @@
  * time. A buyer's session has a cart, which ends with it.
  */
 import { z } from 'zod'
+import { codesSinceVersion } from '../../common/email-codes.ts'
 import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { accountView } from '../accounts/outcomes.ts'
-import { accountAt, accounts, isErased } from '../accounts/tables.ts'
+import { accountAt, accounts, isErased, lastLogins } from '../accounts/tables.ts'
 import { copySavedCart } from '../carts/copies.ts'
 import { getSavedLines, putCart } from '../carts/rows.ts'
 import { command } from '../declare.ts'
@@ -174,6 +176,9 @@ async function createSession(
     const lines = await (body.hasBase ? copySavedCart : getSavedLines)(accountId, tables)
     const base = body.hasBase ? lines : null
     putCart({ token_hash: tokenHash, lines, locked_by: null, base, delivery: null }, tables)
+    if (await isGroupAt(codesSinceVersion, tables)) {
+      tables.put(lastLogins, { buyer_id: accountId, at_ms: groupTimeMs })
+    }
   }
   return succeed({ session: sessionView(session), account: accountView(account) })
 }

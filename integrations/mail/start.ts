@@ -7,8 +7,10 @@ import { groupBy } from '../../common/group-by.ts'
 import { productGroupName } from '../../common/product-groups.ts'
 import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
 import type { ShopConfig } from '../../roles/config.ts'
+import type { SendCode } from '../../roles/server/accounts/code-operations.ts'
 import { type Customers, unkeyedContext } from '../../roles/server/groups.ts'
 import type { ShopProcess } from '../../roles/server/process.ts'
+import { codeSender } from './codes.ts'
 import { linkOrigins, type MailConfig, mailWarnings, type SmtpServer } from './config.ts'
 import { withAddress } from './letters/address.ts'
 import type { Sources } from './letters/content.ts'
@@ -28,10 +30,13 @@ export type MailOptions = Pick<Sources, 'sellerName'> & {
   readonly turn: Turn
 }
 
+/** Without a mail server, it has no `sendCode`. */
+type Mailer = Sender & Pick<MailWatch, 'trouble'> & { readonly sendCode: SendCode | undefined }
+
 export async function startMail(
   shop: ShopProcess,
   { config, turn, sellerName }: MailOptions,
-): Promise<Sender & Pick<MailWatch, 'trouble'>> {
+): Promise<Mailer> {
   const { groups, settings, logger } = shop
   const { customers } = groups
   for (const warning of mailWarnings(config)) logger.warn(warning)
@@ -89,6 +94,7 @@ export async function startMail(
   const sender = startSender(ports, turn)
   return {
     trouble,
+    sendCode: smtp && codeSender({ smtp, from, settings, events }),
     async stop() {
       await sender.stop()
       smtp?.close()

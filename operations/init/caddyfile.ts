@@ -45,9 +45,9 @@ const usualWaitSeconds = 7
 
 const accounts: Wait = {
   name: 'slow',
-  why: 'These wait for the hash of a password, for all groups, for a purchase, or for Stripe.',
+  why: 'These wait for the hash of a password, the mail server, all groups, a purchase, or Stripe.',
   paths:
-    '^/(v1/(accounts|sessions|me/(password|email|deletion|data)|password-resets/.+|purchases/.+)' +
+    '^/(v1/(accounts|sessions|email-codes|me/(password|email|deletion|data)|password-resets/.+|purchases/.+)' +
     '|webhooks/stripe)$',
   seconds: 14,
 }

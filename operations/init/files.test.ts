@@ -66,7 +66,9 @@ it('lets Caddy wait as long as nginx, for each path', () => {
   const waitFor = (path: string, waits: RegExpExecArray[]) =>
     waits.find(([, paths]) => new RegExp(`^${paths}$`).test(path))?.[2]
   const paths = `/checkout /v1/purchases /v1/purchases/1 /v1/accounts /v1/sessions /v1/me/data
-    /v1/me/email /v1/password-resets/1 /webhooks/stripe /v1/changes /v1/me`.split(/\s+/)
+    /v1/email-codes /v1/me/email /v1/password-resets/1 /webhooks/stripe /v1/changes /v1/me`.split(
+    /\s+/,
+  )
   for (const path of paths) expect(waitFor(path, ofCaddy), path).toBe(waitFor(path, ofNginx))
   // Caddy's own health checks replace the short wait for /livez.
   expect(new Set(matches(caddyfile, /(?<=response_header_timeout )\d+s/g))).toEqual(

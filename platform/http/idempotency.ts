@@ -44,6 +44,7 @@ const secretFields: ReadonlySet<string> = new Set([
   'currentPassword',
   'newPassword',
   'card',
+  'cardLast4',
   'creditCard',
   'securityCode',
   'token',

@@ -1,6 +1,6 @@
 /** The bodies for an account's e-mail address, its data and its deletion. */
 import { z } from 'zod'
-import { type AccountBody, fromOne, type ListedSessionBody } from './bodies.ts'
+import { type AccountBody, fromOne, type ListedSessionBody, time } from './bodies.ts'
 
 export const email = z
   .object({
@@ -23,12 +23,26 @@ export const email = z
       .optional()
       .meta({
         description:
-          "A buyer's login name until an address is confirmed. While it is `pending`, it also " +
-          'gets emails about orders, without personal details, and resets the password.',
+          'Only for an older account that has signed up with an address and never proven it. ' +
+          'It is the login name until an address is confirmed.',
         examples: ['ada@example.org'],
       }),
+    lacksPassword: z
+      .literal(true)
+      .optional()
+      .meta({ description: 'The account has no password yet.' }),
   })
   .meta({ id: 'Email' })
+
+export const emailCode = z
+  .object({
+    ticket: z.string().meta({
+      description: 'The code works only with it.',
+      examples: ['mfx3k2a1.q3Zk…'],
+    }),
+    expiresAt: time,
+  })
+  .meta({ id: 'EmailCode' })
 
 export const formerEmails = z.array(z.string()).meta({
   description: 'Addresses that were replaced or removed, while they get notices of changes.',
@@ -47,6 +61,7 @@ export const deletion = z
   .meta({ id: 'Deletion' })
 
 export type EmailBody = z.infer<typeof email>
+export type EmailCodeBody = z.infer<typeof emailCode>
 export type DeletionBody = z.infer<typeof deletion>
 
 /** Each role adds lists of its own, such as `purchases` or `items`. */

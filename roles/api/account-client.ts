@@ -1,7 +1,7 @@
 /** The operations that the clients for sellers and for buyers have in common. */
 
 import type { BodyOf } from '../../platform/http/operation.ts'
-import type { AccountDataBody, DeletionBody, EmailBody } from './account-bodies.ts'
+import type { AccountDataBody, DeletionBody, EmailBody, EmailCodeBody } from './account-bodies.ts'
 import { ApiProblem } from './api-problem.ts'
 import type {
   CategoryBody,
@@ -13,6 +13,7 @@ import type {
 } from './bodies.ts'
 import type { ApiClient, ReadOptions } from './http-client.ts'
 import type * as accounts from './operations/accounts.ts'
+import type * as codes from './operations/email-codes.ts'
 import type * as email from './operations/email.ts'
 import type * as marketplace from './operations/marketplace.ts'
 import { typedCalls } from './typed-calls.ts'
@@ -28,10 +29,9 @@ export type WriteOptions = { readonly idempotencyKey?: string | undefined }
 
 /** `name` is the username by default. */
 export type AccountRequest = accounts.AccountRequest
-/** Only buyers can give an e-mail address instead of a username. */
-export type SignUpRequest = accounts.SignUpRequest
 /** With `stayLoggedIn`, the session ends after 30 idle days, and not after minutes. */
 export type SessionRequest = BodyOf<typeof accounts.logIn>
+export type CodeLoginRequest = BodyOf<typeof codes.logInWithCode>
 export type EmailRequest = BodyOf<typeof email.setEmail>
 export type ResetRequest = BodyOf<typeof email.resetPassword>
 
@@ -39,7 +39,9 @@ export type AccountClient<Account> = ReturnType<typeof createAccountClient<Accou
 
 /** `Account`: the schema with which the role's servers declare these operations has this type. */
 export function createAccountClient<Account>(api: ApiClient) {
-  const { call } = typedCalls<typeof accounts & typeof email & typeof marketplace>(api)
+  const { call } = typedCalls<typeof accounts & typeof codes & typeof email & typeof marketplace>(
+    api,
+  )
   return {
     /**
      * The session token. login() sets it and logout() removes it. Set it to continue an earlier
@@ -60,14 +62,25 @@ export function createAccountClient<Account>(api: ApiClient) {
       return api.currencyDecimals
     },
     /** USERNAME_TAKEN, RATE_LIMITED. */
-    createAccount: (
-      body: AccountRequest | SignUpRequest,
-      options?: WriteOptions,
-    ): Promise<Account> =>
+    createAccount: (body: AccountRequest, options?: WriteOptions): Promise<Account> =>
       call('POST /v1/accounts', { ...slow, body, ...options }) as Promise<Account>,
     /** BAD_CREDENTIALS, RATE_LIMITED. */
     async login(body: SessionRequest): Promise<SessionBody> {
       const session = await call('POST /v1/sessions', { ...slow, body })
+      api.token = session.token
+      return session
+    },
+    /** Only for buyers. It needs no session. MAIL_UNAVAILABLE, RATE_LIMITED. */
+    askForCode: (
+      body: BodyOf<typeof codes.askForCode>,
+      options?: WriteOptions,
+    ): Promise<EmailCodeBody> => call('POST /v1/email-codes', { ...slow, body, ...options }),
+    /** Creates the account if nobody has confirmed the address. WRONG_CODE, CODE_EXPIRED. */
+    async loginWithCode(
+      body: CodeLoginRequest,
+      options?: WriteOptions,
+    ): Promise<SessionBody & { readonly hasEarlierAccount?: true | undefined }> {
+      const session = await call('POST /v1/sessions/by-code', { body, ...options })
       api.token = session.token
       return session
     },
@@ -109,10 +122,14 @@ export function createAccountClient<Account>(api: ApiClient) {
     ): Promise<void> {
       await call('DELETE /v1/me/email', { ...slow, body, ...options })
     },
-    /**
-     * `token` follows `#token=` in the link. Only a buyer who has signed up with an address needs a
-     * session or the password. LINK_INVALID, WRONG_PASSWORD, RATE_LIMITED.
-     */
+    /** Only for buyers. LINK_INVALID, WRONG_CODE, CODE_EXPIRED. */
+    async confirmOwnEmail(
+      body: BodyOf<typeof codes.confirmOwnEmail>,
+      options?: WriteOptions,
+    ): Promise<void> {
+      await call('POST /v1/me/email/confirmation', { body, ...options })
+    },
+    /** `token` follows `#token=` in the link. LINK_INVALID, WRONG_PASSWORD, RATE_LIMITED. */
     async confirmEmail(
       body: BodyOf<typeof email.confirmEmail>,
       options?: WriteOptions,
@@ -126,7 +143,7 @@ export function createAccountClient<Account>(api: ApiClient) {
     ): Promise<void> {
       await call('POST /v1/password-resets', { body, ...options })
     },
-    /** Needs no session, and ends all sessions of the account. LINK_INVALID. */
+    /** Needs no session, and ends all sessions of the account. LINK_INVALID, CARD_DIGITS_REQUIRED. */
     async resetPassword(body: ResetRequest, options?: WriteOptions): Promise<void> {
       await call('POST /v1/password-resets/complete', { ...slow, body, ...options })
     },

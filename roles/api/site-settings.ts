@@ -13,6 +13,8 @@ export type SiteSettings = Currency & {
   readonly categoryNames: Readonly<Record<number, string>>
   /** Only for buyers: the name by which partners know this marketplace, if it has one. */
   readonly marketplaceName?: string | undefined
+  /** Only for buyers: whether there is a mail server, so that they can log in with a code. */
+  readonly sendsCodes?: boolean
   /** Only for buyers. */
   readonly front?: FrontPage
   /** Behind a proxy, only if DESK_URLS names it. */

@@ -95,6 +95,8 @@ export function hintFor(
       return `See your account: ${typed('whoami')}`
     case 'LINK_INVALID':
       return 'Ask for a new email, and use the link in the latest one.'
+    case 'CARD_DIGITS_REQUIRED':
+      return `Give them: ${typed('reset-password --card-last4 DIGITS')}`
     case 'PAGE_NOT_FOUND':
       return `The pages of this marketplace: ${typed('about')}`
     case 'RATE_LIMITED':

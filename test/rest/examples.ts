@@ -1,6 +1,7 @@
 /** Makes a call of any operation from the examples in its OpenAPI document. */
 import type { LinkKind } from '../../common/office/mail.ts'
 import { shopConfig } from '../../roles/config.ts'
+import { codeFor } from '../../roles/server/accounts/codes.ts'
 import { linkToken } from '../../roles/server/accounts/link-tokens.ts'
 import { testConfig } from '../../roles/testing/role.ts'
 import { TOKEN } from '../../roles/testing/serve.ts'
@@ -20,6 +21,26 @@ export const STAMP = 'stamp'
 const linkKinds: Readonly<Record<string, LinkKind>> = {
   confirmEmail: 'confirm',
   resetPassword: 'reset',
+}
+
+/** The address of every account in example calls. */
+export const EMAIL = 'ada@example.com'
+
+const emailCode = codeFor(
+  { email: EMAIL, id: 'a', expiresAtMs: 1 },
+  testConfig(shopConfig).clusterSecret,
+)
+
+const bodiesWithCodes: Readonly<Record<string, object>> = {
+  logInWithCode: { email: EMAIL, ...emailCode },
+  confirmOwnEmail: { emailCode },
+}
+
+/** The same call with other digits. Undefined: it has no code. */
+export function withWrongCode(call: ExampleCall): ExampleCall | undefined {
+  const body = JSON.stringify(call.body ?? {})
+  if (!body.includes(emailCode.ticket)) return undefined
+  return { ...call, body: JSON.parse(body.replace(`"${emailCode.code}"`, '"000000"')) }
 }
 
 /** No document can have an example of it, because it depends on the cluster's secret. */
@@ -43,10 +64,11 @@ export function exampleCall(placed: PlacedOperation, document: ApiDocument): Exa
   const schema = requestBody?.content['application/json'].schema
   const body = schema && exampleOf(schema, components.schemas)
   const kind = linkKinds[placed.id]
+  const withSecrets = kind ? { ...(body as object), token: tokenOfLink(kind, document) } : body
   return {
     method: placed.method,
     path: query.size === 0 ? path : `${path}?${query}`,
-    body: kind ? { ...(body as object), token: tokenOfLink(kind, document) } : body,
+    body: bodiesWithCodes[placed.id] ?? withSecrets,
     token: TOKEN,
   }
 }

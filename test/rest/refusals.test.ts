@@ -11,7 +11,7 @@ import { services } from '../../db-products/calls.ts'
 import { assetPath } from '../../platform/assets.ts'
 import type { Calls } from '../../replication/replica/declarations.ts'
 import { type ApiDocument, codesOf, operationsOf, type PlacedOperation } from './document.ts'
-import { exampleCall } from './examples.ts'
+import { exampleCall, withWrongCode } from './examples.ts'
 import { neverToClients, purchaseFailures, refusalsOf } from './refusals.ts'
 import { openStage, type Stage } from './stage.ts'
 
@@ -60,6 +60,9 @@ async function possibleCodes(
     }
   }
   outcomes.add(await stage.codeWhen(role, { ...call, token: undefined }, {}))
+  outcomes.add(await stage.codeWhen(role, withWrongCode(call) ?? call, {}))
+  const isUnreachable = placed.id === 'askForCode'
+  outcomes.add(await stage.codeWhen(role, call, { isUnreachable }))
   outcomes.add(await stage.codeWhen(role, call, { nothingFound: true }))
   outcomes.add(await stage.codeWhen(role, call, { isSuspended: true }))
   outcomes.add(await stage.codeWhen(role, call, { hasBalance: true }))

@@ -17,7 +17,7 @@ import { serve } from '../../roles/testing/serve.ts'
 import { sellerConfig } from '../../seller/config.ts'
 import { addSellerOperations } from '../../seller/server/operations.ts'
 import type { ApiDocument } from './document.ts'
-import { type ExampleCall, STAMP } from './examples.ts'
+import { EMAIL, type ExampleCall, STAMP } from './examples.ts'
 
 export type Failure = {
   /** The rpc that rejects with `refuses`. */
@@ -25,7 +25,7 @@ export type Failure = {
   readonly refuses?: AppError
   /** Reads find nothing, and passwords are wrong. */
   readonly nothingFound?: boolean
-  /** Items are those of a partner that cannot be reached. */
+  /** Items are those of a partner that cannot be reached, and nor can the mail server. */
   readonly isUnreachable?: boolean
   /** The operator has suspended the account. */
   readonly isSuspended?: boolean
@@ -122,6 +122,9 @@ async function openRole(role: Role) {
         buy,
         cancel,
         receiptAt,
+        async sendCode() {
+          if (failure.isUnreachable) throw new AppError('MAIL_UNAVAILABLE')
+        },
         awaitOutcome: async () => {},
       })
     }
@@ -178,9 +181,13 @@ function replyTo(
     attemptsLeft: 5,
     retryAfterMs: 0,
     answered: false,
+    expiresAtMs: 1,
+    triesLeft: 2,
     ended: 0,
     sessions: [],
-    contacts: nothingFound ? [] : [{ confirmStamp: STAMP, resetStamp: STAMP, formerEmails: [] }],
+    contacts: nothingFound
+      ? []
+      : [{ pendingEmail: EMAIL, confirmStamp: STAMP, resetStamp: STAMP, formerEmails: [] }],
     categories: [],
     pages: [],
     reports: [],

@@ -24,8 +24,8 @@ export const quotedUsername = (username: string): string =>
 
 /** Anybody can have this sent to a stranger. So it has no word of theirs, not even a name. */
 export function confirmMail(occasion: Occasion): Content {
-  const { market, mail, isUnconfirmed } = occasion
-  const usual = {
+  const { market, mail } = occasion
+  return {
     subject: `Confirm your email address at ${market}`,
     heading: 'Confirm your email address',
     blocks: [
@@ -35,36 +35,22 @@ export function confirmMail(occasion: Occasion): Content {
     link: { label: 'Confirm email address', path: linkPath('confirm', occasion) },
     footer: 'If it was not you, ignore this email. The account cannot use your address then.',
   }
-  if (!isUnconfirmed) return usual
-  return {
-    ...usual,
-    blocks: [
-      ...usual.blocks,
-      says('You need the password of that account, unless you are logged in to it.'),
-      says(
-        'If you had an account with this address already, this is a second one. The first keeps its orders and its password, which you can reset.',
-      ),
-    ],
-    footer: 'If it was not you, ignore this email. Nobody gets into an account of yours this way.',
-  }
 }
 
 /** One address may get the links of several accounts. */
 async function whichAccount(occasion: Occasion): Promise<string> {
   const { mail, username, isUnconfirmed, groups, deadline } = occasion
-  if (mail.role === 'seller' || !(isUnconfirmed || isGeneratedUsername(username))) {
+  if (isUnconfirmed) return 'an account that has ordered with this address, but never confirmed it'
+  if (mail.role === 'seller' || !isGeneratedUsername(username)) {
     return `your ${mail.role} account${quotedUsername(username)}`
   }
   const key = { context: {}, role: 'BUYER', id: mail.accountId } as const
   const { account } = await groups.customers.getAccount(key, { deadline })
   const [day, time] = new Date(account?.createdAtMs ?? 0).toISOString().split('T')
-  // A confirmed address may have replaced the first one.
-  const how = isUnconfirmed ? ' with this address' : ''
-  return `the account that was created${how} on ${day} at ${time?.slice(0, 5)} UTC`
+  return `the account that was created on ${day} at ${time?.slice(0, 5)} UTC`
 }
 
-const HIDES_DETAILS =
-  'This address was never confirmed. So the account keeps its orders, but no longer shows the addresses and other personal details that were entered before.'
+const NEEDS_DIGITS = 'You need the last four digits of a card that has paid for one of its orders.'
 
 export async function resetMail(occasion: Occasion): Promise<Content> {
   const { market, isUnconfirmed } = occasion
@@ -75,7 +61,7 @@ export async function resetMail(occasion: Occasion): Promise<Content> {
     blocks: [
       says(`Someone asked to reset the password of ${account}.`),
       says(`${lifetimeOf('reset')} A new password logs you out on all devices.`),
-      ...(isUnconfirmed ? [says(HIDES_DETAILS)] : []),
+      ...(isUnconfirmed ? [says(NEEDS_DIGITS)] : []),
     ],
     link: { label: 'Choose a new password', path: linkPath('reset', occasion) },
     footer: 'If it was not you, ignore this email. Your password stays as it is.',

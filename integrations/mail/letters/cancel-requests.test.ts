@@ -20,7 +20,5 @@ it('tells the buyer of a refusal, and no longer asks the seller [J21]', async ()
   const order = { pickup, cancellation: declined }
   const { text } = await letterOf({ kind: 'cancelRequest', text: 'declined' }, { order })
   expect(text).toContain('has declined to cancel order 12.')
-  const unconfirmed = await letterOf({ kind: 'cancelRequest' }, { order, isUnconfirmed: true })
-  expect(unconfirmed.text).toContain('has declined to cancel order 12.')
   await expect(letterOf(toSeller, { order })).rejects.toThrow('It is dropped')
 })

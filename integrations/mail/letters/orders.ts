@@ -127,7 +127,7 @@ export async function trackingMail(occasion: Occasion): Promise<Content | undefi
   if (shipment === undefined) return undefined
   const lines = linesFor(shipment.lines, order.lines)
   const rows = trackingRows(order, shipment)
-  const none = occasion.isUnconfirmed ? [] : [says('It has no tracking number.')]
+  const none = [says('It has no tracking number.')]
   return {
     subject: `Tracking updated: ${summaryOf(lines)}`,
     heading: 'Your tracking details have changed',

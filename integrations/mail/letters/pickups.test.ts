@@ -36,12 +36,10 @@ it.each([
     ...['reminded', 'changed'].map((text) => ({ kind: 'pickup', text })),
   ]
   for (const mail of mails) {
-    for (const scene of [{}, { isUnconfirmed: true } as const]) {
-      const text = await textOf(mail, { ...scene, order: waiting('reminded', more) })
-      expect(text).toContain('It is kept for you until Sat, 16 Jan 2027 13:21 UTC.')
-      expect(text).toContain(rule)
-      expect(text).toContain('Mill Lane, 7 to 12')
-    }
+    const text = await textOf(mail, { order: waiting('reminded', more) })
+    expect(text).toContain('It is kept for you until Sat, 16 Jan 2027 13:21 UTC.')
+    expect(text).toContain(rule)
+    expect(text).toContain('Mill Lane, 7 to 12')
   }
 })
 

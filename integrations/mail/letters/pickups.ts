@@ -42,7 +42,7 @@ function collecting(order: Pickup, lines: OrderBody['lines'], occasion: Occasion
   const until = order.pickupWait && minuteText(Date.parse(order.pickupWait.until))
   return [
     { kind: 'rows', rows: lines.map(unitsRow) },
-    pickupBlock([order.pickup], order.purchaseId, occasion),
+    pickupBlock([order.pickup], order.purchaseId),
     ...(isUnpaid(order) ? [says(`You pay ${amountText(order.total, occasion)} there.`)] : []),
     ...(until ? [says(`It is kept for you until ${until}. ${ruleText(order, named)}`)] : []),
   ]

@@ -91,7 +91,7 @@ export async function purchaseMail(occasion: Occasion): Promise<Content> {
       ...(await parcelsOf(purchase, orders, occasion)),
       { kind: 'rows', rows: [{ label: 'Total', value: total, isTotal: true }] },
       ...destinationOf(purchase, orders),
-      ...pickupsOf(purchase, orders, occasion),
+      ...pickupsOf(purchase, orders),
       ...(await aboutSellers(orders, occasion)),
     ],
     link: { label: 'View your order', path: purchasePath(purchase.id) },
@@ -137,35 +137,22 @@ function destinationOf(
 
 type Place = { readonly name: string; readonly where: string }
 
-/** Whoever has the code can collect the order, so an unconfirmed address does not get it. */
-export function pickupBlock(
-  places: readonly Place[],
-  purchaseId: string,
-  { isUnconfirmed }: Occasion,
-): Block {
+export function pickupBlock(places: readonly Place[], purchaseId: string): Block {
   const rows: Row[] = places.map(({ name, where }) => ({
     label: [name, where].filter(Boolean).map(isolated).join(', '),
   }))
-  const code = isUnconfirmed ? 'on your order page' : pickupCode(purchaseId)
   return {
     kind: 'rows',
     title: 'Pickup',
-    rows: [...rows, { label: 'Your pickup code', value: code }],
+    rows: [...rows, { label: 'Your pickup code', value: pickupCode(purchaseId) }],
   }
 }
 
 /** Only the orders know the stores by name. */
-function pickupsOf(
-  { id, delivery }: Purchase__Output,
-  orders: readonly Order__Output[],
-  occasion: Occasion,
-): Block[] {
+function pickupsOf({ id, delivery }: Purchase__Output, orders: readonly Order__Output[]): Block[] {
   if (!delivery?.pickup.length) return []
   const places = orders.flatMap(({ pickup }) => pickup ?? [])
-  return [
-    pickupBlock(places, id, occasion),
-    says('Your order page shows when it is ready for you.'),
-  ]
+  return [pickupBlock(places, id), says('Your order page shows when it is ready for you.')]
 }
 
 /** What a refund has besides the price of its units. One from before 0.5.0 names no line. */

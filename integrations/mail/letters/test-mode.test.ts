@@ -30,7 +30,7 @@ it('a seller is told not to ship the test order of a partner’s buyer', async (
 
 it('an unconfirmed address is told, too', async () => {
   const { subject } = await letterOf(samples.purchase, { paymentMode: 'test', isUnconfirmed: true })
-  expect(subject).toMatch(/^\[Test\] Order confirmed/)
+  expect(subject).toMatch(/^\[Test\] News about your order/)
 })
 
 it('a payout is marked in test mode, but a changed bank account keeps its subject', async () => {

@@ -6,15 +6,12 @@ const made = [{ lines: [{ itemId: '4-0', quantity: 1 }], atMs: Date.UTC(2027, 0,
 const ofTrader: Scene = { seller: { isTrader: true, trader }, order: { withdrawals: { made } } }
 const confirmation = async (scene: Scene) => (await letterOf(samples.purchase, scene)).text
 
-it.each([{}, { isUnconfirmed: true }] as const)(
-  'a confirmation names the trader, the right and its exemptions, with %j [J40]',
-  async (address) => {
-    const text = await confirmation({ ...ofTrader, ...address, exemptions: ['', 'perishable'] })
-    expect(text).toContain('Order 12 is sold by a trader: Lights Ltd, 5 Pearl Street, Leeds.')
-    expect(text).toContain('Linen Shade: No right of withdrawal, because it spoils')
-    expect(text).toContain('You can withdraw')
-  },
-)
+it('a confirmation names the trader, the right and its exemptions [J40]', async () => {
+  const text = await confirmation({ ...ofTrader, exemptions: ['', 'perishable'] })
+  expect(text).toContain('Order 12 is sold by a trader: Lights Ltd, 5 Pearl Street, Leeds.')
+  expect(text).toContain('Linen Shade: No right of withdrawal, because it spoils')
+  expect(text).toContain('You can withdraw')
+})
 
 it('it promises no right that the buyer lacks [J40]', async () => {
   const allExempt = await confirmation({ ...ofTrader, exemptions: ['perishable', 'periodical'] })
@@ -22,11 +19,6 @@ it('it promises no right that the buyer lacks [J40]', async () => {
   const ofPrivate = await confirmation({ seller: { isTrader: false } })
   expect(ofPrivate).toContain('Order 12: This is a private seller. Consumer rights')
   expect(await confirmation({})).not.toMatch(/trader|private|withdraw/)
-})
-
-it("a trader's details give a stranger no link [Z9]", async () => {
-  const seller = { isTrader: true, trader: { ...trader, name: 'https://spam.example' } }
-  expect(await confirmation({ ...ofTrader, seller, isUnconfirmed: true })).not.toContain('spam.ex')
 })
 
 it('a withdrawal is confirmed with its content, date and time [J41]', async () => {

@@ -1,6 +1,6 @@
 /** Turns the row of a mail into its words. A new kind of mail needs a line in `writers`. */
 import type { Deadline } from '../../../common/deadline.ts'
-import type { MailKind } from '../../../common/office/mail.ts'
+import { isAboutOrder, type MailKind } from '../../../common/office/mail.ts'
 import type { Address } from '../../../common/orders/address.ts'
 import { readRecipients } from '../../../roles/server/order-bodies.ts'
 import { SETTINGS_READ_MS } from '../../../roles/server/settings.ts'
@@ -17,7 +17,7 @@ import { pickupMail, readyMail } from './pickups.ts'
 import { purchaseMail, refundMail } from './purchases.ts'
 import { replyToFor } from './reply-to.ts'
 import { markedIfTest } from './test-mode.ts'
-import { explained, forStranger } from './unconfirmed.ts'
+import { newsMail } from './unconfirmed.ts'
 import { withdrawalMail } from './withdrawal.ts'
 
 const writers: Readonly<Record<MailKind, Writer>> = {
@@ -56,19 +56,19 @@ export async function writeLetter(
   sources: Sources,
   deadline: Deadline,
 ): Promise<WrittenLetter | undefined> {
-  const { mail, to, isUnconfirmed } = addressed
+  const { mail, to, isUnconfirmed, isHidden } = addressed
   if (!Object.hasOwn(writers, mail.kind)) throw new Error('This version does not know its kind')
   const settings = await sources.settings.current(SETTINGS_READ_MS)
   const { name, colour = USUAL_COLOUR, paymentMode } = settings
   const market = isolated(name)
   const write = writers[mail.kind as MailKind]
-  const whole = { ...addressed, ...sources, market, deadline }
-  const occasion = isUnconfirmed ? forStranger(whole) : whole
+  const occasion = { ...addressed, ...sources, market, deadline }
   const written = await write(occasion)
   if (written === undefined) return undefined
-  const told = isUnconfirmed ? explained(written, occasion) : written
-  const content = await markedIfTest(told, whole, paymentMode)
-  const replyTo = isUnconfirmed ? undefined : await replyToFor(occasion)
+  const isWithheld = isAboutOrder(mail.kind) && (isUnconfirmed || isHidden)
+  const told = isWithheld ? newsMail(occasion) : written
+  const content = await markedIfTest(told, occasion, paymentMode)
+  const replyTo = isWithheld ? undefined : await replyToFor(occasion)
   const replies = replyTo
     ? [says(`Questions? Reply to this email to reach ${isolated(replyTo.name)}.`)]
     : []

@@ -166,7 +166,7 @@ export class Deliverer {
 }
 
 /** For rows and logs. A mail server may quote the address, a part of it, or a link of the mail. */
-function anonymous(problem: string, { to }: Addressed): string {
+export function anonymous(problem: string, { to }: Pick<Addressed, 'to'>): string {
   const local = to.slice(0, to.indexOf('@')).toLowerCase()
   const isPrivate = (word: string): boolean =>
     /@|:\/\/|[\w-]{40}/.test(word) || word.toLowerCase().replace(/^\W+|\W+$/g, '') === local

@@ -14,10 +14,12 @@ export type Addressed = {
   readonly group: string
   readonly mail: Mail
   readonly to: string
-  /** No link has confirmed `to`. It may be a stranger's, so the mail has no personal details. */
+  /** No link has confirmed `to`. It may be a stranger's, so the mail says nothing of an order. */
   readonly isUnconfirmed?: true
   /** The account hides the personal details of its earlier purchases from its holder. */
   readonly hidesEarlier?: true
+  /** The mail is about such a purchase. */
+  readonly isHidden?: true
   readonly username: string
 }
 
@@ -63,7 +65,7 @@ export type MailGroup = {
   settle(settlement: Settlement): Promise<unknown>
 }
 
-export type Contact = Omit<Contact__Output, 'account' | 'signUpEmail'> & {
+export type Contact = Omit<Contact__Output, 'account' | 'signUpEmail' | 'lacksPassword'> & {
   readonly signUpEmail?: string
   readonly role: AccountRole
   readonly id: number

@@ -27,7 +27,7 @@ export async function writeWithCare(
   if (hidesEarlier) {
     const ids = [await purchaseOf(mail, groups, deadline)]
     const hidden = await groups.customers.listHiddenPurchases({ context: {}, ids }, { deadline })
-    return await write({ ...addressed, ...(hidden.ids.length > 0 && { isUnconfirmed: true }) })
+    return await write({ ...addressed, ...(hidden.ids.length > 0 && { isHidden: true }) })
   }
   const letter = await write(addressed)
   if (!isUnconfirmed || letter === undefined) return letter

@@ -31,6 +31,7 @@ export type Scene = {
   /** Where the purchase goes. Null: the address is erased. */
   readonly address?: Partial<Recipient> | null
   readonly isUnconfirmed?: true
+  readonly isHidden?: true
   /** Without it, the marketplace is a demo. */
   readonly paymentMode?: PaymentMode
   /** Without it, the purchase is paid at the mock. */
@@ -250,13 +251,14 @@ export async function writtenLetterOf(fields: Partial<Mail>, scene: Scene): Prom
     text: '',
     ...fields,
   }
-  const { isUnconfirmed, personal, name = 'ada' } = scene
+  const { isUnconfirmed, isHidden, personal, name = 'ada' } = scene
   const addressed = {
     group: '',
     mail,
     to: 'ada@buyers.example',
     username: personal ?? name,
     ...(isUnconfirmed && { isUnconfirmed }),
+    ...(isHidden && { isHidden }),
   }
   const letter = await writeLetter(addressed, sourcesOf(scene), { atUnixMs: 0 })
   if (letter === undefined) throw new Error('It is dropped')

@@ -122,7 +122,7 @@ function addAccountCommands(parent: Command): void {
     'why; its holder sees it',
   )
   add('reinstate', 'reinstate', 'end a suspension').option(...forAuditLog)
-  addOfficeCommand(parent, 'recover', 'give a stolen account back to a former email address')
+  addOfficeCommand(parent, 'recover', 'give an account back to a former or unproven email address')
     .addArgument(roleArgument())
     .argument('<username>')
     .argument('<address>', 'one that `accounts show` lists')

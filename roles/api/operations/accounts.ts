@@ -5,7 +5,7 @@ import { usernameKey, withPlainSpaces } from '../../../common/unicode.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import * as bodies from '../account-bodies.ts'
 import { type AccountBody, listedSession, page, session, sessionsEnded } from '../bodies.ts'
-import { emailAddress, tidyEmail } from '../email-address.ts'
+import { tidyEmail } from '../email-address.ts'
 import * as field from '../fields.ts'
 
 export const tag = 'Accounts and sessions'
@@ -17,48 +17,26 @@ const accountRequest = z.strictObject({
 })
 
 export type AccountRequest = z.input<typeof accountRequest>
-export type SignUpRequest = Omit<AccountRequest, 'username'> & { email: string }
-
-/** One object and not a union, so that a mistake is reported for its field. */
-const buyerRequest = accountRequest
-  .extend({
-    username: field.username.optional(),
-    name: field.name.meta({ description: 'Default: the username, or "Customer".' }).optional(),
-    email: emailAddress
-      .meta({
-        description:
-          'Instead of a username, which is then generated. It works at once for logins, emails ' +
-          'about orders and a reset. If an account has this address and this password, the ' +
-          'answer is that account.',
-      })
-      .optional(),
-  })
-  .refine(({ username, email }) => username !== undefined || email !== undefined, {
-    path: ['username'],
-    error: 'is missing',
-    when: ({ value }) => typeof value === 'object' && value !== null,
-  })
-  .refine(({ username, email }) => username === undefined || email === undefined, {
-    path: ['email'],
-    error: 'must not be given with a username. Leave one out, or set the address afterwards',
-  })
-  .meta({ examples: [{ username: 'ada', password: 'correct horse battery' }] })
 
 /** `account`: how the role shows its accounts. */
-export function createAccount(account: ZodType<AccountBody>, { isBuyer = false } = {}) {
-  type Wanted = AccountRequest | SignUpRequest
+export function createAccount(account: ZodType<AccountBody>) {
   return defineOperation({
     method: 'post',
     path: '/v1/accounts',
     id: 'createAccount',
-    summary: 'Create an account',
+    summary: 'Create an account with a username',
     tag,
     idempotent: true,
-    body: (isBuyer ? buyerRequest : accountRequest) as ZodType<Wanted, Wanted>,
+    body: accountRequest,
     replies: { 201: { description: 'The account', schema: account } },
     problems: ['USERNAME_TAKEN', 'IDEMPOTENCY_MISMATCH'],
   })
 }
+
+export const stayLoggedIn = z
+  .boolean({ error: 'must be true or false' })
+  .meta({ description: 'The session ends after 30 idle days, and not after minutes.' })
+  .optional()
 
 /**
  * Less strict than for a new account: a password that is too short is wrong, not invalid, and old
@@ -75,17 +53,13 @@ const loginRequest = z.strictObject({
     .refine((text) => usernameKey(text) !== '', { error: 'must not be empty' })
     .meta({
       description:
-        'Or an email address that is confirmed, or that a buyer has signed up with. If several ' +
-        'accounts answer to it, the password decides.',
+        'Or a confirmed email address. If several accounts answer to it, the password decides.',
       minLength: 1,
       maxLength: EMAIL_LENGTH_MAX,
       examples: ['ada'],
     }),
   password: field.presentPassword,
-  stayLoggedIn: z
-    .boolean({ error: 'must be true or false' })
-    .meta({ description: 'The session ends after 30 idle days, and not after minutes.' })
-    .optional(),
+  stayLoggedIn,
 })
 
 export function logIn(account: ZodType<AccountBody>) {

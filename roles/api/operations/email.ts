@@ -49,7 +49,7 @@ export const removeEmail = defineOperation({
 
 const anyLink = { method: 'post', tag, idempotent: true } as const
 
-const token = z
+export const token = z
   .string(field.notText)
   .trim()
   .meta({ description: 'What follows `#token=` in the link.', examples: ['q3Zk…'] })
@@ -60,7 +60,7 @@ export const confirmEmail = defineOperation({
   id: 'confirmEmail',
   summary: 'Confirm an email address with the link that was sent to it',
   description:
-    'A buyer who has signed up with an address must also send the password, or the token of a session.',
+    'An account with `signedUpWith` must also send the password, or the token of a session.',
   body: z.strictObject({ token, password: field.presentPassword.optional() }),
   replies: { 204: { description: 'Emails go to this address from now on' } },
   problems: ['LINK_INVALID', 'WRONG_PASSWORD'],
@@ -88,15 +88,25 @@ export const askForPasswordReset = defineOperation({
   problems: ['IDEMPOTENCY_MISMATCH'],
 })
 
+const cardLast4 = z
+  .string(field.notText)
+  .trim()
+  .regex(/^\d{4}$/, { error: 'must be four digits' })
+  .meta({
+    description:
+      'Only for an account with `signedUpWith`: of a card that has paid for one of its orders. An ' +
+      'address has five tries in all. The reset then confirms it.',
+    examples: ['4242'],
+  })
+  .optional()
+
 export const resetPassword = defineOperation({
   ...anyLink,
   path: '/v1/password-resets/complete',
   id: 'resetPassword',
   summary: 'Set a new password with the link that was sent. All sessions end',
-  description:
-    'It lifts the lock after wrong passwords. Through the unconfirmed address that a buyer has ' +
-    'signed up with, it confirms that address, and hides the personal details given before.',
-  body: z.strictObject({ token, newPassword: field.password }),
+  description: 'It lifts the lock after wrong passwords.',
+  body: z.strictObject({ token, newPassword: field.password, cardLast4 }),
   replies: { 204: { description: 'Log in with the new password' } },
-  problems: ['LINK_INVALID'],
+  problems: ['LINK_INVALID', 'CARD_DIGITS_REQUIRED'],
 })

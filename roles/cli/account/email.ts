@@ -101,7 +101,8 @@ function addResetCommands(program: Command, context: () => CliContext): void {
     .description('set a new password, and end all sessions; asks for the link in the email')
     .option('--link-file <file>', linkFileHelp)
     .option('--new-password-file <file>', 'read the new password from the first line of this file')
-    .action(async ({ linkFile, newPasswordFile }) => {
+    .option('--card-last4 <digits>', 'of a card that has paid, if the email asks for them')
+    .action(async ({ linkFile, newPasswordFile, cardLast4 }) => {
       if (linkFile === '-' && newPasswordFile === '-') {
         throw new UsageError('The link and the password cannot both come from standard input.')
       }
@@ -110,7 +111,7 @@ function addResetCommands(program: Command, context: () => CliContext): void {
         'New password (8 to 128 characters)',
         secretFrom(context(), newPasswordFile, '--new-password-file FILE'),
       )
-      await context().client.resetPassword({ token, newPassword })
+      await context().client.resetPassword({ token, newPassword, cardLast4 })
       const next = `Log in: ${asTyped(context(), 'login NAME')}`
       printResult(context(), { reset: true }, `Set the password, and ended all sessions. ${next}`)
     })

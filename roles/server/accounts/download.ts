@@ -14,7 +14,7 @@ import type { RoleOptions } from '../process.ts'
 import { listedSessionBody } from '../wire.ts'
 import { readContact, readEmail } from './email-operations.ts'
 import { FileSender, type Reader } from './file-sender.ts'
-import type { AccountView } from './operations.ts'
+import type { AccountView } from './begin-session.ts'
 
 export type { Reader }
 

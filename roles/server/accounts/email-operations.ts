@@ -1,6 +1,7 @@
 /** Shows, sets and removes the e-mail address of an account. link-operations.ts confirms it. */
 import type { Request } from 'express'
 import type { Deadline } from '../../../common/deadline.ts'
+import { AppError } from '../../../common/errors.ts'
 import type { ClientLimit, Contact__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import type { BodyOf, Reply } from '../../../platform/http/operation.ts'
@@ -32,7 +33,13 @@ async function setEmail(
   const { replayed } = await writeWithPassword(call, options, {
     password,
     step: 'email',
-    write: (proof) => options.groups.customers.setEmail({ ...proof, email, client }, { deadline }),
+    async write(proof, accountId) {
+      if (email === '' && (await readContact(accountId, options, deadline))?.lacksPassword) {
+        const message = 'must be set first, or the account would have no way to log in'
+        throw new AppError('INVALID_ARGUMENT', { fields: [{ path: 'password', message }] })
+      }
+      return await options.groups.customers.setEmail({ ...proof, email, client }, { deadline })
+    },
   })
   return { replayed }
 }
@@ -63,5 +70,6 @@ export async function readEmail(
     address: contact?.email || null,
     pending: contact?.pendingEmail || null,
     ...(contact?.signUpEmail && { signedUpWith: contact.signUpEmail }),
+    ...(contact?.lacksPassword && { lacksPassword: true }),
   }
 }

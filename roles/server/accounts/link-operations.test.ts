@@ -14,7 +14,15 @@ function groupsWith({ answered = false, storedKey = '' } = {}): FakeGroups {
   const credentials = { account: null, passwordHash: '', attemptsLeft: 3, retryAfterMs: 0 }
   return fakeGroups({
     getContacts: async () => ({
-      contacts: [{ ...contact, account: account(), resetStamp: 'now', signUpEmail: '' }],
+      contacts: [
+        {
+          ...contact,
+          account: account(),
+          resetStamp: 'now',
+          signUpEmail: '',
+          lacksPassword: false,
+        },
+      ],
     }),
     getCredentials: async ({ usernameKey }) => {
       return { ...credentials, ...noOthers, found: usernameKey === storedKey, answered }

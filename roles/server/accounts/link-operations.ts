@@ -35,7 +35,7 @@ export function addLinkOperations(api: Api, options: AccountOptions): void {
 function addConfirmation(api: Api, options: AccountOptions): void {
   api.operation(operations.confirmEmail, async (call) => {
     const { body, deadline } = call
-    const { write, works, contact } = await openLink('confirm', body.token, call, options)
+    const { write, works, contact } = await openLink('confirm', body, call, options)
     const signedUp = works && contact?.signUpEmail ? contact.account : null
     if (signedUp) await requireHolder(call, { account: signedUp, password: body.password }, options)
     const confirmation = { ...write, isHolder: signedUp !== null }
@@ -113,11 +113,15 @@ async function storedKeyOf(
 function addReset(api: Api, options: RoleOptions): void {
   const { groups, passwords } = options
   api.operation(operations.resetPassword, async ({ request, body, deadline }) => {
-    const { write, works } = await openLink('reset', body.token, { request, deadline }, options)
+    const { token, cardLast4 = '' } = body
+    const opened = await openLink('reset', { token, cardLast4 }, { request, deadline }, options)
+    const { write, works, contact } = opened
+    const needsDigits = Boolean(contact?.signUpEmail)
+    if (needsDigits && cardLast4 === '') throw new AppError('CARD_DIGITS_REQUIRED')
     const passwordHash = works
       ? await passwords.hash(body.newPassword, clientAddressOf(request))
       : 'repeated'
-    const reset = { ...write, passwordHash }
+    const reset = { ...write, passwordHash, ...(needsDigits && { cardLast4 }) }
     return { replayed: (await groups.customers.resetPassword(reset, { deadline })).replayed }
   })
 }
@@ -132,14 +136,15 @@ type OpenedLink = {
 /** LINK_INVALID. It only reads, so a token that does not work costs no hash and no write. */
 async function openLink(
   kind: LinkKind,
-  token: string,
+  { token, cardLast4 }: { readonly token: string; readonly cardLast4?: string },
   { request, deadline }: { readonly request: Request; readonly deadline: Deadline },
   options: RoleOptions,
 ): Promise<OpenedLink> {
   const link = linkIn(token, { kind, role: options.sessions.role }, options.config.clusterSecret)
   if (link === undefined) throw new AppError('LINK_INVALID')
-  // Fingerprints leave the token out. With the stamp, another link is another request.
-  const context = writeContext(keyOf(request, `${link.accountId} ${link.stamp}`, options), kind)
+  // Fingerprints leave the token and the digits out. So the scope tells such requests apart.
+  const scope = [link.accountId, link.stamp, ...(cardLast4 ? [cardLast4] : [])].join(' ')
+  const context = writeContext(keyOf(request, scope, options), kind)
   const contact = await readContact(link.accountId, options, deadline)
   if (contact?.[`${kind}Stamp`] === link.stamp && Date.now() < link.expiresAtMs) {
     return { write: { context, link }, works: true, contact }

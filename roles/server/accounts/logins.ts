@@ -86,7 +86,9 @@ export async function findLogin(
       }
       const byName = namesake && (await verify(password, namesake))
       const unconfirmed = await signedUp(password)
-      return chooseHolder(fitting) ?? byName ?? unconfirmed
+      // Anybody can take an address as a username. If it came second, each login with it would
+      // tell its holder whether the password fits the owner's account, and count no failure.
+      return byName ?? chooseHolder(fitting) ?? unconfirmed
     },
   }
 }
@@ -102,13 +104,13 @@ function chooseHolder(fitting: readonly Checked[]): Checked | undefined {
 }
 
 /**
- * The hash of an account whose address is not confirmed. All that share the address share the salt,
+ * The hash of an account of 0.5.0 whose address is not proven. All that share the address share the salt,
  * so a login costs one hash however many strangers have signed up with it.
  */
 export function hashForSignUp(
   password: string,
   { email, address }: { readonly email: string; readonly address: string },
-  { passwords, config }: RoleOptions,
+  { passwords, config }: Pick<RoleOptions, 'passwords' | 'config'>,
 ): Promise<string> {
   const key = deriveKey(config.clusterSecret, 'fingerprint')
   const salt = Buffer.from(signText(key, `salt ${email.toLowerCase()}`), 'base64url')

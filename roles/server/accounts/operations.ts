@@ -1,15 +1,12 @@
 /** Creates accounts, and logs sellers and buyers in and out. */
 import type { Request, Response } from 'express'
-import type { z } from 'zod'
 import { assert } from '../../../common/assert.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { usernameKey } from '../../../common/unicode.ts'
-import type { Account__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import type { AccountRequest } from '../../api/account-client.ts'
-import type { AccountBody, SessionBody } from '../../api/bodies.ts'
 import * as operations from '../../api/operations/accounts.ts'
 import {
   AttemptCounter,
@@ -21,24 +18,15 @@ import {
 } from '../attempt-limits.ts'
 import { unkeyedContext, writeOnce } from '../groups.ts'
 import type { RoleOptions } from '../process.ts'
-import { bearerToken, newToken, tokenHash } from '../sessions.ts'
+import { bearerToken, tokenHash } from '../sessions.ts'
 import { keyOf } from '../writes.ts'
+import { type AccountView, beginSession } from './begin-session.ts'
 import { addDeletion } from './deletion.ts'
 import { refuseDemoPassword } from './demo-password.ts'
 import { addEmailOperations } from './email-operations.ts'
 import { addLinkOperations } from './link-operations.ts'
-import type { Checked } from './logins.ts'
 import { type AccountOptions, createPasswordCheck } from './password-check.ts'
 import { addSessionOperations } from './session-operations.ts'
-import { signUp } from './sign-up.ts'
-
-/** How a role shows its accounts. */
-export type AccountView = {
-  readonly body: (account: Account__Output) => AccountBody
-  readonly schema: z.ZodType<AccountBody>
-}
-
-const STAY_SECONDS = 30 * 86_400
 
 /** Other operations that need the password must use the check that it returns. */
 export function addAccountOperations(
@@ -55,13 +43,11 @@ export function addAccountOperations(
   // Twice as many as accounts, so that there is room for taken names and repeated requests.
   const attempts = new AttemptCounter(2 * accountsPerWindow, windowSeconds, tooManyAccounts)
   api.operation(
-    operations.createAccount(view.schema, { isBuyer: sessions.role === 'BUYER' }),
+    operations.createAccount(view.schema),
     async ({ request, response, body: wanted, deadline }) => {
       attempts.count(request)
       refuseDemoPassword(wanted.password, request.ip ?? '', options.config)
-      const reply = await ('email' in wanted
-        ? signUp({ request, response, deadline }, wanted, { ...options, checkPassword })
-        : createAccount(request, response, wanted, deadline, options))
+      const reply = await createAccount(request, response, wanted, deadline, options)
       assert(reply.account !== null, 'the group returns the new account')
       return { status: 201, body: view.body(reply.account), replayed: reply.replayed }
     },
@@ -71,12 +57,8 @@ export function addAccountOperations(
     async ({ request, response, body: wanted, deadline }) => {
       const checked = await checkPassword({ request, response, deadline }, wanted)
       if (checked === undefined) throw new AppError('BAD_CREDENTIALS')
-      const begin = (idleSeconds: number): Promise<SessionBody> =>
-        beginSession(request, { ...checked, idleSeconds }, deadline, options, view)
-      const begun = wanted.stayLoggedIn
-        ? begin(STAY_SECONDS)
-        : begin(options.config.sessionIdleSeconds)
-      return { status: 201, body: await begun }
+      const login = { ...checked, stayLoggedIn: wanted.stayLoggedIn }
+      return { status: 201, body: await beginSession({ request, deadline }, login, options, view) }
     },
   )
   api.operation(operations.logOut, async ({ request, deadline }) => {
@@ -144,44 +126,4 @@ async function createAccount(
     show(error instanceof AppError && error.code === 'RATE_LIMITED' ? limitIn(error) : known)
     throw error
   }
-}
-
-async function beginSession(
-  request: Request,
-  { account, checkedHash, idleSeconds }: Checked & { readonly idleSeconds: number },
-  deadline: Deadline,
-  { groups, sessions, config }: RoleOptions,
-  { body }: AccountView,
-): Promise<SessionBody> {
-  const token = newToken()
-  const reply = await groups.customers.createSession(
-    {
-      // A repeated login starts another session, which does no harm.
-      context: unkeyedContext(),
-      role: sessions.role,
-      accountId: account.id,
-      tokenHash: tokenHash(token),
-      idleTimeoutSeconds: idleSeconds,
-      checkedHash,
-      address: clientAddressOf(request),
-      program: programOf(request),
-      sessionsMax: config.sessionsMax,
-    },
-    { deadline },
-  )
-  return {
-    token,
-    account: body(reply.account ?? account),
-    idleTimeoutSeconds: reply.idleTimeoutSeconds,
-    currency: config.currency,
-    currencyDecimals: config.currencyDecimals,
-  }
-}
-
-const PROGRAM_LENGTH_MAX = 200
-
-/** What the client calls itself, as text that can be shown anywhere. */
-function programOf(request: Request): string {
-  const shown = (request.get('User-Agent') ?? '').replace(/[^\x20-\x7e]/g, '?')
-  return shown.slice(0, PROGRAM_LENGTH_MAX).trim()
 }

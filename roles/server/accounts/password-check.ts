@@ -4,9 +4,11 @@
  */
 import type { Request, Response } from 'express'
 import type { Deadline, RequestDeadline } from '../../../common/deadline.ts'
+import { codeInPassword } from '../../../common/email-codes.ts'
 import { AppError } from '../../../common/errors.ts'
 import { isEmail } from '../../../common/office/mail.ts'
 import { usernameKey } from '../../../common/unicode.ts'
+import type { Credentials__Output } from '../../../db-customers/api.ts'
 import type { Idempotency } from '../../../platform/http/idempotency.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { tidyEmail } from '../../api/email-address.ts'
@@ -15,6 +17,7 @@ import { unkeyedContext, type WriteContext, writeOnce } from '../groups.ts'
 import type { RoleOptions } from '../process.ts'
 import type { Role } from '../sessions.ts'
 import { keyOf } from '../writes.ts'
+import { isBadCode, spendCode } from './codes.ts'
 import { refuseDemoPassword } from './demo-password.ts'
 import { type Checked, findLogin } from './logins.ts'
 import { KeyedQueues } from './task-queue.ts'
@@ -24,12 +27,6 @@ export type Attempt = {
   readonly password: string
   /** It is the username of a known account, even if it looks like an e-mail address. */
   readonly isUsername?: true
-  /** A sign-up has a limit of its own, and creates an account instead of counting a failure. */
-  readonly signUp?: {
-    /** RATE_LIMITED. */
-    requireRoom(): Promise<void>
-    create(): Promise<void>
-  }
   /** Of the write that the check is for. Once that is answered, nothing is checked. */
   readonly requestId?: string
 }
@@ -59,7 +56,7 @@ export function createPasswordCheck(options: RoleOptions): PasswordCheck {
 /** Checks the limit before it hashes the password, and writes only after a failure. */
 async function checkPassword(
   { request, response, deadline }: Call,
-  { username, password, isUsername, signUp, requestId = '' }: Attempt,
+  { username, password, isUsername, requestId = '' }: Attempt,
   options: RoleOptions,
 ): Promise<Checked | undefined> {
   refuseDemoPassword(password, request.ip ?? '', options.config)
@@ -76,18 +73,34 @@ async function checkPassword(
     show(known)
     throw tooMany('Too many failed logins', known.retryAfterMs)
   }
-  await signUp?.requireRoom()
-  const checked = await login.check(password)
-  if (signUp) {
-    if (checked === undefined) await signUp.create()
-    return checked
-  }
+  const byCode = isUsername && (await checkCode({ password, requestId }, known, options, deadline))
+  const checked = byCode || (await login.check(password))
   show(checked ? known : afterAttempt(known))
   if (checked === undefined && limit > 0) {
     const failure = { ...login.attempt, context: unkeyedContext(), windowSeconds }
     await options.groups.customers.recordFailedLogin(failure, { deadline })
   }
   return checked
+}
+
+/** A buyer may have no password. A code for the confirmed address stands in for it. */
+async function checkCode(
+  { password, requestId }: Required<Pick<Attempt, 'password' | 'requestId'>>,
+  { account, passwordHash }: Credentials__Output,
+  options: RoleOptions,
+  deadline: Deadline,
+): Promise<Checked | undefined> {
+  const typed = codeInPassword(password)
+  if (typed === undefined || account?.role !== 'BUYER') return undefined
+  const request = { context: {}, accounts: [{ role: account.role, id: account.id }] }
+  const [contact] = (await options.groups.customers.getContacts(request, { deadline })).contacts
+  try {
+    await spendCode({ ...typed, email: contact?.email ?? '', requestId }, options, deadline)
+    return { account, checkedHash: passwordHash }
+  } catch (error) {
+    if (isBadCode(error)) return undefined
+    throw error
+  }
 }
 
 /** What a command needs to check that the holder of a session has just given the password. */

@@ -1,6 +1,5 @@
 /** Changes the password, lists the sessions of an account, and ends them. */
 import { isGeneratedUsername } from '../../../common/office/mail.ts'
-import { usernameKey } from '../../../common/unicode.ts'
 import { keyOfSignUp } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
@@ -32,10 +31,7 @@ function addChangePassword(api: Api, options: AccountOptions): void {
           ? await readContact(id, options, deadline)
           : undefined
         const email = contact?.signUpEmail
-        const claimed = email || usernameKey(username)
-        if (claimed.includes('@') && proof.checkedHash !== '') {
-          await countAsGuess(call, claimed, options)
-        }
+        if (email && proof.checkedHash !== '') await countAsGuess(call, email, options)
         const passwordHash = await (email
           ? hashForSignUp(body.newPassword, { email, address }, options)
           : passwords.hash(body.newPassword, address))
@@ -47,7 +43,7 @@ function addChangePassword(api: Api, options: AccountOptions): void {
 }
 
 /**
- * For an account that answers to an e-mail address which it has not confirmed. A login tries the
+ * For an account of 0.5.0 that answers to an address which it has not proven. A login tries the
  * password on the address's other accounts first, and is no failure if it then fits this one. So its
  * holder could guess their passwords without limit, by taking each guess as the own password.
  */

@@ -18,6 +18,7 @@ import { servePictures } from './pictures.ts'
 import type { SiteSettings } from '../../api/site-settings.ts'
 
 export type SiteConfig = Pick<SiteSettings, 'itemLimits' | 'marketplaceName'> & {
+  readonly mail?: { readonly smtp: object | undefined }
   readonly sellerServers?: readonly HostPort[]
   readonly buyerServers?: readonly HostPort[]
 }
@@ -69,7 +70,7 @@ export function createSite(
       itemLimits,
       marketplaceName,
       productGroupCount: config.productGroups.length,
-      ...(role === 'buyer' && { front }),
+      ...(role === 'buyer' && { front, sendsCodes: config.mail?.smtp !== undefined }),
       deskUrl: siteUrlFor('seller', request.get('Host') ?? '', servers, config),
       shopUrl: siteUrlFor('buyer', request.get('Host') ?? '', servers, config),
     }

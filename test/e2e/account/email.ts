@@ -115,7 +115,7 @@ export function emailRules(cluster: () => TestCluster): void {
     expect(await codeOf(idAfter(email))).toBe('BAD_CREDENTIALS')
   })
 
-  it("a confirmed address wins over a stranger's username [A17]", async () => {
+  it("a stranger's username does not keep her from logging in with her address [A17]", async () => {
     const owner = await newBuyer(report())
     const email = `${uniqueName('b')}@a.example`
     await owner.setEmail({ email, password })
@@ -126,8 +126,6 @@ export function emailRules(cluster: () => TestCluster): void {
     const { id } = await namesake.createAccount({ username: email, password: newPassword })
     expect(await idAfter(password)).toBe((await owner.me()).id)
     expect((await namesake.login({ username: email, password: newPassword })).account.id).toBe(id)
-    await namesake.changePassword({ currentPassword: newPassword, newPassword: password })
-    expect(await idAfter(password)).toBe((await owner.me()).id)
   })
 
   it('a link resets the password once, and ends all sessions [A11]', async () => {

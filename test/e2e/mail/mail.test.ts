@@ -7,8 +7,8 @@ import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import axios from 'axios'
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { BuyerClient } from '../../../buyer/api.ts'
 import { goodCard, lamp, password, usd } from '../../../operations/demo/people.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { reasonsKeyOf } from '../../../platform/secrets/cluster-secret.ts'
@@ -20,6 +20,7 @@ import { dumpThroughSql } from '../dump.ts'
 import { kill, startAgain, untilReady } from '../outages.ts'
 import { command } from '../commands.ts'
 import { newBuyer, newSeller } from '../people.ts'
+import { codeRules } from './codes.ts'
 import {
   linkIn,
   type Mailbox,
@@ -142,23 +143,6 @@ it('an erased address leaves the outbox [J8]', async () => {
   expect(JSON.stringify(kept)).not.toMatch(/Lovelace|Main Street|Boston/)
 })
 
-it('a buyer who has not confirmed the address is told without personal details [Z9]', async () => {
-  const email = 'mistyped@buyers.example'
-  const other = createBuyerClient({ servers: cluster.report.buyers })
-  await other.createAccount({ email, password, name: address.name })
-  await other.login({ username: email, password })
-  const { id, some } = await order('Lamp from spam.example', 2, other)
-  await seller.shipOrder(id, { ...some(1), carrier: 'USPS', trackingNumber: '00340434' })
-  await seller.cancelOrder(id, { reason: 'Sorry, Ms Lovelace' })
-  for (const subject of ['Order confirmed at', 'was shipped at', 'Cancelled at', 'Your refund']) {
-    const mail = await inOutbox(email, subject)
-    expect(mail.text).toContain('× Lamp from spam. example')
-    expect(mail.text + mail.html).not.toMatch(/Lovelace|Main Street|Boston|00340434|ending in/)
-    expect(linkIn(mail)).toBe('https://shop.example/orders')
-  }
-  await inOutbox(sam, 'Lamp from spam.example')
-})
-
 it('it also tells where to collect, and what the operator has decided [Z1]', async () => {
   const [other, email] = [await newSeller(cluster.report, 'tom'), 'tom@sellers.example']
   await confirm(other, email, inOutbox)
@@ -252,6 +236,12 @@ it('a buyer who enters an address after paying gets the mail of the purchase [Z1
   await mailbox.waitFor(email, 'Order confirmed: Bought first')
   await mailbox.waitFor(email, 'was shipped')
 })
+
+describe('a code', () =>
+  codeRules(
+    () => cluster,
+    () => mailbox,
+  ))
 
 it('a mail outlasts a full quota and its sender, and keeps its Message-ID [Z2]', async () => {
   mailbox.answer = (step) =>

@@ -8,7 +8,7 @@ import type { ClusterDirectory } from '../../../operations/cluster/directory.ts'
 import { createCustomersClient } from '../../../db-customers/api.ts'
 import { withAddresses } from '../../../integrations/mail/letters/address.ts'
 import { type KeptMail, openKeptMail } from '../../../integrations/mail/outbox.ts'
-import { linkIn, nextMail } from '../../../integrations/mail/testing/mail-server.ts'
+import { linkIn, type Mailbox, nextMail } from '../../../integrations/mail/testing/mail-server.ts'
 import { silent } from '../../../platform/testing/log.ts'
 
 export {
@@ -65,4 +65,10 @@ export function waitInOutbox(
 /** Of a mail that confirms an address or resets a password. */
 export function tokenIn(mail: Pick<KeptMail, 'text'>): string {
   return new URL(linkIn(mail)).hash.replace('#token=', '')
+}
+
+/** The oldest code for this address that no earlier call has returned. */
+export async function codeSentTo(mailbox: Mailbox, to: string): Promise<string> {
+  const { subject } = await mailbox.waitFor(to, /^\d{6} is your code/)
+  return subject.slice(0, 6)
 }

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences } from '../../../lab/torture/cluster/databases.ts'
 import { emailRules } from '../account/email.ts'
-import { signUpRules } from '../account/sign-up.ts'
+import { unprovenRules } from '../account/unproven.ts'
 import { browsingRules } from '../browsing.ts'
 import { claimRules } from '../checkout/claims.ts'
 import { addressRules, deliveryRules } from '../checkout/deliveries.ts'
@@ -56,7 +56,7 @@ describe('finding things', () => findingRules(here))
 describe('the operator’s decisions', () => moderationRules(here))
 describe('traders and guests', () => traderRules(here))
 describe('an e-mail address', () => emailRules(here))
-describe('a sign-up with an address', () => signUpRules(here))
+describe('an address that is not proven', () => unprovenRules(here))
 // These mostly wait, so they run at the same time.
 describe.concurrent('after a purchase', () => {
   describe('deliveries', () => deliveryRules(here))

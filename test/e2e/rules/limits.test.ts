@@ -14,7 +14,7 @@ import { until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { withDatabase } from '../../../lab/torture/cluster/databases.ts'
 import { decliningCard, goodCard, password, lamp } from '../../../operations/demo/people.ts'
-import { signUpLimitRules } from '../account/sign-up-limits.ts'
+import { loginLimitRules } from '../account/login-limits.ts'
 import { uniqueName } from '../people.ts'
 import { buyerAgain, codeOf, putUp } from './asking.ts'
 
@@ -67,9 +67,9 @@ function post(
   path: string,
   body: object,
   localAddress: string,
-  options: { key?: string; forwardedFor?: string; token?: string } = {},
+  options: { key?: string; forwardedFor?: string; token?: string; method?: string } = {},
 ): Promise<Answer> {
-  const { key = uniqueName('k'), forwardedFor, token } = options
+  const { key = uniqueName('k'), forwardedFor, token, method = 'POST' } = options
   return new Promise((resolve, reject) => {
     const headers = {
       'content-type': 'application/json',
@@ -77,16 +77,12 @@ function post(
       ...(forwardedFor === undefined ? {} : { 'x-forwarded-for': forwardedFor }),
       ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
     }
-    const call = request(
-      `${server}${path}`,
-      { method: 'POST', headers, localAddress },
-      (answer) => {
-        answer.resume()
-        answer.on('end', () => {
-          resolve({ status: answer.statusCode ?? 0, retryAfter: answer.headers['retry-after'] })
-        })
-      },
-    )
+    const call = request(`${server}${path}`, { method, headers, localAddress }, (answer) => {
+      answer.resume()
+      answer.on('end', () => {
+        resolve({ status: answer.statusCode ?? 0, retryAfter: answer.headers['retry-after'] })
+      })
+    })
     call.on('error', reject)
     call.end(JSON.stringify(body))
   })
@@ -244,7 +240,7 @@ describe('limits', needs(wholeLoopback), () => {
     expect(await owner.me()).toMatchObject({ username })
   })
 
-  signUpLimitRules(() => cluster, { post, failedLoginsMax })
+  loginLimitRules(() => cluster, { post, failedLoginsMax })
 
   it('wrong passwords count as failed logins when the password is changed, too [A9, L3, L4]', async () => {
     const username = uniqueName('b')

@@ -5,6 +5,7 @@ import type { CustomersClient } from '../../../db-customers/api.ts'
 import { guestReportsMax, REPORTS_MAX } from '../../../db-customers/reports/calls.ts'
 import { usd } from '../../../operations/demo/people.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
+import { seldom, until } from '../../../platform/until.ts'
 import { withDeadline } from '../replicas/replica-fixture.ts'
 
 type Name = Exclude<keyof CustomersClient, 'close'>
@@ -43,6 +44,27 @@ export function officeCalls(client: () => CustomersClient): void {
     const forget = () => call('askForReset', { role, usernameKey: username, client: nobody })
     return { key: { role, id }, account, session, proven, setEmail, links, confirmed, forget }
   }
+
+  test('a code leads into the account that was used last, also after its logout [A18]', async () => {
+    const email = 'Shared@example.com'
+    const [first, second] = [await newAccount(), await newAccount()]
+    for (const one of [first, second]) await one.confirmed(email)
+    const logInAndOut = async ({ key, session }: typeof first): Promise<number> => {
+      await call('endSession', session).catch(() => undefined)
+      const login = { ...session, accountId: key.id, idleTimeoutSeconds: 300 }
+      const { lastActivityMs } = await call('createSession', login)
+      await call('endSession', session)
+      return lastActivityMs
+    }
+    const entered = async () => {
+      const wanted = { email: email.toLowerCase(), username: 'unused', client: nobody }
+      return (await call('enterByEmail', wanted)).account?.id
+    }
+    const secondAtMs = await logInAndOut(second)
+    expect(await entered()).toBe(second.key.id)
+    await until(async () => (await logInAndOut(first)) > secondAtMs, 'group time moves on', seldom)
+    expect(await entered()).toBe(first.key.id)
+  })
 
   describe('a link', () => {
     test('confirms only the latest address, once and in time [A10]', async () => {

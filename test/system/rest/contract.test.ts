@@ -91,8 +91,11 @@ const notHere = [
     `${id} 503 UNAVAILABLE`,
     `${id} 504 DEADLINE_EXCEEDED`,
   ]),
-  // Only for buyers, but both roles document it.
+  // Only for buyers, but both roles document them.
   'confirmEmail 403 WRONG_PASSWORD',
+  'resetPassword 403 CARD_DIGITS_REQUIRED',
+  // Only with a mail server: see test/e2e/mail/codes.ts.
+  'askForCode 201',
   // Only after 50 renames: see test/integration/bounds/customers/shops.ts.
   'changeShop 409 QUANTITY_LIMIT',
   // Only for a store with 5,000 different items.

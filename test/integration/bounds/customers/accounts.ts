@@ -121,7 +121,7 @@ export const accountStory = story({
 
 export const signUpStory = story({
   name: 'an address that thousands have signed up with, and that many clients have failed with',
-  commands: ['signUp', 'countUnconfirmedMail'],
+  commands: ['signUp', 'countUnconfirmedMail', 'askForCode', 'tryCode', 'enterByEmail'],
   async run(group) {
     const email = longestEmail()
     const { username, usernameKey, name } = newAccount()
@@ -145,7 +145,18 @@ export const signUpStory = story({
     await logIn(group, SESSIONS)
     const stamp = stampOf('reset', holder as AccountRow, pending, signUp)
     const link = { role, accountId: account.id, stamp, expiresAtMs: group.nowMs + 1 }
-    await group.check('medium', 'resetPassword', { link, passwordHash })
+    await group.check('small', 'resetPassword', { link, passwordHash, cardLast4: '0000' })
+
+    await group.check('small', 'askForCode', { email, client })
+    const code = { codeId: letters(64), expiresAtMs: group.nowMs + 1, isRight: true }
+    await group.check('small', 'tryCode', code)
+    const entry = { email, username: newAccount().username, client }
+    await group.check('small', 'enterByEmail', entry)
+    await group.alter('UPDATE state.emails SET address = pending WHERE address IS NULL')
+    await group.check('small', 'enterByEmail', entry)
+    const proven = { ...pending, address: email } as EmailRow
+    const usual = { ...link, stamp: stampOf('reset', holder as AccountRow, proven) }
+    await group.check('medium', 'resetPassword', { link: usual, passwordHash })
   },
 })
 

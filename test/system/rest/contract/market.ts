@@ -15,6 +15,7 @@ import { readContract } from '../../../rest/contract.ts'
 import { send } from '../../../rest/http.ts'
 import { until } from '../../../../platform/until.ts'
 import type { LinkKind } from '../../../../common/office/mail.ts'
+import { codeFor } from '../../../../roles/server/accounts/codes.ts'
 import { linkToken } from '../../../../roles/server/accounts/link-tokens.ts'
 import type { Role } from '../../../../roles/server/sessions.ts'
 import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
@@ -45,6 +46,7 @@ export const newKey = (): string => randomUUID()
 const counted = [
   'createAccount',
   'logIn',
+  'logInWithCode',
   'changePassword',
   'setEmail',
   'removeEmail',
@@ -100,6 +102,10 @@ export async function openMarket(cluster: TestCluster) {
     return linkToken(kind, link, cluster.directory.secret())
   }
 
+  /** As if it had been sent. This cluster has no mail server. */
+  const newCode = (email: string, expiresAtMs = Date.now() + 3_600_000) =>
+    codeFor({ email, id: newKey().slice(0, 22), expiresAtMs }, cluster.directory.secret())
+
   /** Correct options of each operation that needs more than the id of an item. */
   const good: Readonly<Record<string, (role: Role) => CallOptions>> = {
     createAccount: () => ({ body: { username: `u${newKey()}`.slice(0, 30), password } }),
@@ -110,6 +116,9 @@ export async function openMarket(cluster: TestCluster) {
     removeEmail: () => ({ body: { password: 'wrong one' } }),
     deleteAccount: () => ({ body: { password: 'wrong one' } }),
     confirmEmail: (role) => ({ body: { token: usedLink('confirm', role) } }),
+    askForCode: () => ({ body: { email: 'ada@example.com' } }),
+    logInWithCode: () => ({ body: { email: 'ada@example.com', ...newCode('ada@example.com', 1) } }),
+    confirmOwnEmail: (role) => ({ body: { token: usedLink('confirm', role) } }),
     askForPasswordReset: () => ({ body: { usernameOrEmail: 'nobody' } }),
     resetPassword: (role) => ({ body: { token: usedLink('reset', role), newPassword: password } }),
     showLegalPage: () => ({ params: { slug: 'terms' } }),
@@ -231,6 +240,7 @@ export async function openMarket(cluster: TestCluster) {
     leaveSessionsAlone,
     itemId,
     goodOptions,
+    newCode,
     operations,
     outcomesOf,
   }

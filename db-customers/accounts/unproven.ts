@@ -1,6 +1,6 @@
 /**
- * Creates the account of a buyer who gives an e-mail address instead of a username. It never refuses
- * an address, so it does not tell who has an account (docs/internals/decisions/0071).
+ * Creates the account of a buyer with an address that is not proven. Only servers of 0.5.0 ask for
+ * that, and its log entries need it.
  */
 import { z } from 'zod'
 import { type Outcome, succeed } from '../../common/errors.ts'
