@@ -1,13 +1,9 @@
 /** Who is logged in. All windows of a browser share the session, and it outlasts a reload. */
 import { signal } from '@preact/signals'
 import { isGeneratedUsername, UNNAMED_BUYER } from '../../common/office/mail.ts'
-import type {
-  AccountClient,
-  AccountRequest,
-  SignUpRequest,
-} from '../../roles/api/account-client.ts'
+import type { AccountClient, AccountRequest } from '../../roles/api/account-client.ts'
 import { ApiProblem, isPaused } from '../../roles/api/api-problem.ts'
-import type { AccountBody } from '../../roles/api/bodies.ts'
+import type { AccountBody, SessionBody } from '../../roles/api/bodies.ts'
 import { Cancelled } from './loading.tsx'
 import { stored } from './settings.ts'
 import { hasCode } from './words.ts'
@@ -61,17 +57,16 @@ export class Session {
     this.#store.watch(() => this.#use(this.#store.read()))
   }
 
-  async logIn(
-    request: AccountRequest | SignUpRequest,
-    { isNew, stayLoggedIn }: LoginOptions,
-  ): Promise<void> {
-    const { password } = request
-    const username = 'email' in request ? request.email : request.username
-    // Not again, if only the login has failed. A sign-up with an address can be repeated.
+  async logIn(request: AccountRequest, { isNew, stayLoggedIn }: LoginOptions): Promise<void> {
+    const { username, password } = request
+    // Not again, if only the login has failed.
     if (isNew && username !== this.#created) await this.client.createAccount(request)
-    if (isNew && 'username' in request) this.#created = username
-    const begun = await this.client.login({ username, password, stayLoggedIn })
-    const { token, account, idleTimeoutSeconds } = begun
+    if (isNew) this.#created = username
+    this.begin(await this.client.login({ username, password, stayLoggedIn }))
+  }
+
+  /** Takes the answer to a login. */
+  begin({ token, account, idleTimeoutSeconds }: SessionBody): void {
     this.#created = undefined
     this.hasExpired.value = false
     this.#keep({ token, id: account.id, name: shownName(account), idleTimeoutSeconds })

@@ -3,12 +3,15 @@ export function readSettings<Settings>(): Settings {
 }
 
 /** A value that outlasts a reload. Without storage, as in some private windows, it does not. */
-export function stored<Value>(name: string) {
+export function stored<Value>(
+  name: string,
+  where: 'localStorage' | 'sessionStorage' = 'localStorage',
+) {
   const key = `agora ${name}`
   return {
     read(): Value | undefined {
       try {
-        return JSON.parse(localStorage.getItem(key) ?? 'null') ?? undefined
+        return JSON.parse(window[where].getItem(key) ?? 'null') ?? undefined
       } catch {
         return undefined
       }
@@ -16,7 +19,7 @@ export function stored<Value>(name: string) {
     /** False if the browser stores nothing. */
     write(value: Value | undefined): boolean {
       try {
-        localStorage.setItem(key, JSON.stringify(value ?? null))
+        window[where].setItem(key, JSON.stringify(value ?? null))
         return true
       } catch {
         return false

@@ -16,6 +16,7 @@ import {
   password,
   press,
   see,
+  submitLogin,
   type Visit,
 } from './browser.ts'
 import { checkOut, newUsername, withCart } from './shopping.ts'
@@ -27,7 +28,7 @@ async function confirmWith(page: Page, given: string, button: string): Promise<v
 }
 
 async function askForLink(page: Page, email: string): Promise<void> {
-  await page.getByLabel('Email', { exact: true }).fill(email)
+  await page.getByLabel('Username or email').fill(email)
   await press(page, 'Send me a link')
   await see(page, 'an email is on its way')
 }
@@ -75,40 +76,39 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await desk.unrouteAll({ behavior: 'ignoreErrors' })
   })
 
-  it('a buyer confirms an address, and resets the password by a mail [A10, A11, A20]', async () => {
+  it('a buyer confirms an address, and resets the password by a mail [A10, A11]', async () => {
     const username = newUsername()
     const address = emailOf(username)
     const page = await openShop('/account')
     await look(page, 'account-login')
-    await press(page, 'Sign up')
-    await look(page, 'account-sign-up')
     await createAccount(page, username)
+    await press(page, 'Add an address')
+    await page.getByLabel('Email address', { exact: true }).fill(address)
+    await confirmWith(page, password, 'Send the link')
     await see(page, 'Not confirmed yet')
     await look(page, 'account-pending')
 
     const confirmation = linkIn(await mailbox().waitFor(address, /Confirm/))
     const stranger = await visit().windows.open(confirmation)
-    await see(stranger, 'If not, close this page.')
+    await see(stranger, 'log in to it. If not, close this page.')
     await look(stranger, 'account-confirming')
-    // So far, the page has done what the scanner of a mail provider would make it do.
+    await logIn(stranger, username)
+    await see(stranger, 'confirm it. If not, close this page.')
+    // So far, the page has done no more than the scanner of a mail provider would make it do.
     await page.reload()
     await see(page, 'Not confirmed yet')
-    await press(stranger, 'Confirm my address')
-    await stranger.getByLabel('Password').fill('a wrong one')
-    await look(stranger, 'account-confirming-password')
-    await press(stranger, 'Confirm my address')
-    await see(stranger, 'This is not its password.')
-    await stranger.getByLabel('Password').fill(password)
     await press(stranger, 'Confirm my address')
     await see(stranger, 'Your address is confirmed.')
     expect(stranger.url()).toMatch(/\/account\/confirm$/)
     await stranger.goto(confirmation)
     await press(stranger, 'Confirm my address')
-    await see(stranger, 'This link is used or has expired.')
+    await see(stranger, 'This link is used or has expired')
     await page.reload()
     await see(page, /^Confirmed$/)
 
     await follow(stranger, 'Go to your account')
+    await press(stranger, 'Log out')
+    await press(stranger, 'Log in with a password')
     await press(stranger, 'Forgot your password?')
     await look(stranger, 'account-forgotten')
     await askForLink(stranger, address)
@@ -131,10 +131,8 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await press(stranger, 'Set the password')
     await see(stranger, 'This link is used or has expired')
     await look(stranger, 'account-link-used')
-    await page.getByLabel('Email', { exact: true }).fill(address)
-    await page.getByLabel('Password').fill(password)
-    await press(page, 'Log in')
-    await see(page, 'Wrong email or password.')
+    await submitLogin(page, address)
+    await see(page, 'Wrong username or password.')
     await logIn(page, address, newPassword)
   })
 
@@ -203,6 +201,7 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     }
     expect(await idleSecondsOfLogin()).toBe(30 * 86_400)
     await press(page, 'Log out')
+    await press(page, 'Log in with a password')
     await page.getByLabel('Keep me logged in').uncheck()
     expect(await idleSecondsOfLogin()).toBe(300)
 

@@ -7,6 +7,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect } from 'vitest'
+import { createBuyerClient } from '../../../buyer/api.ts'
 import { startChromium } from '../../../lab/bench/browsing/chromium.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 
@@ -112,32 +113,43 @@ export function follow(page: Page, name: string | RegExp): Promise<void> {
 
 export const password = 'correct horse battery'
 
-/** The address with which createAccount() signs up in the shop. */
 export const emailOf = (username: string): string => `${username}@example.com`
 
-const signedUpInShop = new Set<string>()
+/** True if the page has begun with the form for a code, and has left it now. */
+async function leaveCodeForm(page: Page): Promise<boolean> {
+  const toPassword = page.getByRole('button', { name: 'Log in with a password' })
+  await toPassword.or(page.locator('[type=password]')).first().waitFor()
+  const hasCodes = await toPassword.isVisible()
+  if (hasCodes) await toPassword.click()
+  return hasCodes
+}
 
-/** In the form that the page shows. The shop asks for neither a username nor a name. */
+/** With a username. A shop that sends codes does not offer that, so a program creates it there. */
 export async function createAccount(page: Page, username: string, name = ''): Promise<void> {
+  if (await leaveCodeForm(page)) {
+    const servers = [new URL(page.url()).origin]
+    await createBuyerClient({ servers }).createAccount({ username, password })
+    return await logIn(page, username)
+  }
   await press(page, 'Sign up')
   await page.getByRole('button', { name: 'Create account' }).waitFor()
-  if (await page.getByLabel('Display name').isVisible()) {
-    await page.getByLabel('Username').fill(username)
-    await page.getByLabel('Display name').fill(name)
-  } else {
-    await page.getByLabel('Email', { exact: true }).fill(emailOf(username))
-    signedUpInShop.add(username)
-  }
+  await page.getByLabel('Username').fill(username)
+  if (name !== '') await page.getByLabel('Display name').fill(name)
   await page.getByLabel('Password').fill(password)
   await press(page, 'Create account')
   await page.getByRole('button', { name: 'Log out' }).waitFor()
 }
 
-export async function logIn(page: Page, username: string, given = password): Promise<void> {
-  const typed = signedUpInShop.has(username) ? emailOf(username) : username
-  await page.getByLabel(/^(Username|Email$)/).fill(typed)
+/** It does not wait for the answer. */
+export async function submitLogin(page: Page, username: string, given = password): Promise<void> {
+  await leaveCodeForm(page)
+  await page.getByLabel(/^Username/).fill(username)
   await page.getByLabel('Password').fill(given)
   await page.getByLabel('Password').press('Enter')
+}
+
+export async function logIn(page: Page, username: string, given = password): Promise<void> {
+  await submitLogin(page, username, given)
   await page.getByRole('button', { name: 'Log out' }).waitFor()
 }
 

@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { lamp, usd } from '../../../operations/demo/people.ts'
-import { linkIn, type Mailbox } from '../../e2e/mail/mailbox.ts'
+import type { Mailbox } from '../../e2e/mail/mailbox.ts'
 import { newSeller } from '../../e2e/people.ts'
-import { emailOf, follow, logIn, look, password, phone, press, see, type Visit } from './browser.ts'
-import { newUsername } from './shopping.ts'
+import { emailOf, follow, logIn, look, phone, press, see, type Visit } from './browser.ts'
+import { askForCode, enterWithCode, newUsername } from './shopping.ts'
 import { slowDown } from './slow-line.ts'
 
 async function lookOnPhone(page: Page, name: string): Promise<void> {
@@ -24,7 +24,7 @@ export function firstLoafTests(visit: () => Visit, mailbox: () => Mailbox): void
     return mail
   }
 
-  it('she buys it, forgets her password, and collects it by name [A18, A19, J20, J23]', async () => {
+  it('she buys it with a code, finds it on another device, and collects it by name [A18, J20, J23]', async () => {
     const { cluster, windows } = visit()
     const [baker, email, kind] = [newUsername(), emailOf(newUsername()), newUsername()]
     const seller = await newSeller(cluster.report, baker)
@@ -44,44 +44,30 @@ export function firstLoafTests(visit: () => Visit, mailbox: () => Mailbox): void
     await press(shop, 'Add to cart')
     await follow(shop, 'Go to cart')
     await follow(shop, 'Check out')
-    await shop.getByLabel('Email', { exact: true }).fill(email)
-    await shop.getByLabel('Password').fill(password)
-    await lookOnPhone(shop, 'sign-up')
-    await press(shop, 'Create account')
+    await see(shop, 'We will send you a code.')
+    await lookOnPhone(shop, 'address')
+    await askForCode(shop, email)
+    await lookOnPhone(shop, 'code')
+    const { subject } = await mailTo(email, 'is your code')
+    await shop.getByLabel('6-digit code').fill(subject.slice(0, 6))
+    await press(shop, 'Continue')
     await shop.getByLabel('Who collects it?').fill('Zoë Lind')
     await expect.poll(() => shop.getByLabel('Email for questions').inputValue()).toBe(email)
     await lookOnPhone(shop, 'checkout')
     await press(shop, 'Pay $4.00')
     await see(shop, /^Pickup code/)
     await lookOnPhone(shop, 'order')
-    await mailTo(email, 'Confirm your email address')
-    const confirmation = await mailTo(email, 'Order confirmed')
-    expect(confirmation.text).toContain('3 Mill Lane')
-    expect(confirmation.text).not.toContain('Lind')
+    expect((await mailTo(email, 'Order confirmed')).text).toMatch(/3 Mill Lane.*pickup code/s)
 
-    await press(shop, 'Log out')
-    await shop.getByLabel('Email', { exact: true }).fill(email)
-    await shop.getByLabel('Password').fill('was it this one')
-    await shop.getByLabel('Password').press('Enter')
-    await see(shop, 'Wrong email or password.')
-    await lookOnPhone(shop, 'forgotten')
-    await press(shop, 'Forgot your password?')
-    await shop.getByLabel('Email', { exact: true }).fill(email)
-    await press(shop, 'Send me a link')
-    await see(shop, 'an email is on its way')
-    expect(line.aborted).toEqual([])
-    await shop.goto(linkIn(await mailTo(email, 'Reset your password')))
-    await shop.getByLabel('New password').fill('a new password')
-    // Opening the link has ended the calls that were under way.
-    const ended = line.aborted.length
-    await lookOnPhone(shop, 'reset')
-    await press(shop, 'Set the password')
-    await follow(shop, 'Log in with the new password')
-    await logIn(shop, email, 'a new password')
-    await follow(shop, 'Orders')
-    await see(shop, /^Pickup code/)
-    await lookOnPhone(shop, 'back-in')
-    expect(await shop.innerText('main')).not.toContain('Lind')
+    const elsewhere = await windows.open('about:blank')
+    await elsewhere.setViewportSize(phone)
+    const otherLine = await slowDown(elsewhere)
+    await elsewhere.goto(cluster.report.buyers[1] ?? '')
+    await follow(elsewhere, 'Orders')
+    await enterWithCode(elsewhere, mailbox(), email)
+    await see(elsewhere, /^Pickup code/)
+    await see(elsewhere, `Rye loaf ${kind}`)
+    await lookOnPhone(elsewhere, 'back-in')
 
     const desk = await windows.open(cluster.report.sellers[0] ?? '')
     await desk.setViewportSize(phone)
@@ -102,6 +88,6 @@ export function firstLoafTests(visit: () => Visit, mailbox: () => Mailbox): void
     await expect
       .poll(async () => (await seller.listOrders()).items)
       .toMatchObject([{ state: 'shipped', collector: 'Zoë Lind', buyerEmail: email }])
-    expect([...line.aborted.slice(ended), ...bakersLine.aborted]).toEqual([])
+    expect([...line.aborted, ...otherLine.aborted, ...bakersLine.aborted]).toEqual([])
   })
 }

@@ -5,7 +5,7 @@ import { usd } from '../../../operations/demo/people.ts'
 import { until } from '../../../platform/until.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
-import { follow, look, password, press, see, type Visit } from './browser.ts'
+import { follow, look, press, see, submitLogin, type Visit } from './browser.ts'
 import { checkOutAsNew, newUsername, reloadUntil } from './shopping.ts'
 
 export function guestCartTests(visit: () => Visit): void {
@@ -65,10 +65,7 @@ export function guestCartTests(visit: () => Visit): void {
     })
     for (const tab of [page, other]) {
       await tab.goto(at('/checkout'))
-      await tab.getByRole('main').getByRole('button', { name: 'Log in' }).first().click()
-      await tab.getByLabel('Email').fill(username)
-      await tab.getByLabel('Password').fill(password)
-      await tab.getByLabel('Password').press('Enter')
+      await submitLogin(tab, username)
     }
     await until(() => additions > 0)
     await page.context().unrouteAll({ behavior: 'ignoreErrors' })

@@ -4,7 +4,7 @@ import { beforeAll, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { kill, startAgain } from '../../e2e/outages.ts'
 import { newSeller } from '../../e2e/people.ts'
-import { emailOf, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
+import { follow, logIn, look, press, see, submitLogin, type Visit } from './browser.ts'
 import { openOffice } from './office-steps.ts'
 import { atCheckout, newUsername, showsPicture } from './shopping.ts'
 
@@ -102,9 +102,7 @@ export function outageTests(visit: () => Visit): void {
       await follow(page, 'Cart')
       await see(page, 'This cannot be shown while part of the marketplace is down.')
       await look(page, 'shop-paused-cart')
-      await guest.getByLabel('Email').fill(emailOf(username))
-      await guest.getByLabel('Password').fill(password)
-      await guest.getByLabel('Password').press('Enter')
+      await submitLogin(guest, username)
       await see(guest, 'This is paused')
     })
 

@@ -8,6 +8,7 @@ import { useWindows } from './browser.ts'
 import { browsingTests } from './browsing.ts'
 import { browser } from './chromium.ts'
 import { claimTests } from './claims.ts'
+import { codeTests } from './codes.ts'
 import { deskTests } from './desk.ts'
 import { deskItemTests } from './desk-items.ts'
 import { deskMoneyTests } from './desk-money.ts'
@@ -47,7 +48,7 @@ describe('in a browser', needs(browser), () => {
     await mailbox?.close()
   })
 
-  describe('the shop', () => shopTests(visit))
+  describe('the shop', () => shopTests(visit, () => mailbox))
   describe('a cart before an account', () => guestCartTests(visit))
   describe('a first loaf', () => firstLoafTests(visit, () => mailbox))
   describe('browsing', () => browsingTests(visit))
@@ -61,6 +62,7 @@ describe('in a browser', needs(browser), () => {
   describe('the undo of an import', () => undoTests(visit))
   describe('answers to an import', () => importAnswerTests(visit))
   describe('the account', () => accountTests(visit, () => mailbox))
+  describe('codes', () => codeTests(visit, () => mailbox))
   describe('the office', () => officeTests(visit, () => mailbox))
   describe("the operator's decisions", () => operatedTests(visit))
   describe('money at the desk', () => deskMoneyTests(visit))

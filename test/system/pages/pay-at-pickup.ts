@@ -11,7 +11,7 @@ import { codesOf } from '../../e2e/office/authenticator.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { emailOf, follow, logIn, look, password, phone, press, see, type Visit } from './browser.ts'
 import { confirm, dollars, officeClient } from './office-steps.ts'
-import { newUsername, withCart } from './shopping.ts'
+import { enterWithCode, newUsername, withCart } from './shopping.ts'
 
 async function lookOnPhone(page: Page, name: string): Promise<void> {
   await look(page, `pickup-${name}`)
@@ -108,9 +108,7 @@ export function payAtPickupTests(visit: () => Visit, mailbox: () => Mailbox): vo
     await press(shop, 'Add to cart')
     await follow(shop, 'Go to cart')
     await follow(shop, 'Check out')
-    await shop.getByLabel('Email', { exact: true }).fill(email)
-    await shop.getByLabel('Password').fill(password)
-    await press(shop, 'Create account')
+    await enterWithCode(shop, mailbox(), email)
     await shop.getByLabel('Who collects it?').fill('Zoë Lind')
     await lookOnPhone(shop, 'checkout')
     expect(await shop.innerText('main')).not.toMatch(/card/i)

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { usd } from '../../../operations/demo/people.ts'
+import { codeSentTo, type Mailbox } from '../../e2e/mail/mailbox.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
 import {
@@ -26,7 +27,7 @@ import {
   showsPicture,
 } from './shopping.ts'
 
-export function shopTests(visit: () => Visit): void {
+export function shopTests(visit: () => Visit, mailbox: () => Mailbox): void {
   it('says so when it is empty, and has pictures after ./agora seed', async () => {
     const { cluster, windows } = visit()
     const page = await windows.open(cluster.report.buyers[0] ?? '')
@@ -63,7 +64,7 @@ export function shopTests(visit: () => Visit): void {
       .toEqual(['Sold by The Second Attic', 'Sold by North Lane Outfitters'])
     await lookOnPhone('shop-guest-cart')
     await follow(page, 'Check out')
-    await see(page, 'Sign up or log in to check out')
+    await see(page, 'We will send you a code.')
     await lookOnPhone('shop-guest-checkout')
     const username = newUsername()
     await createAccount(page, username)
@@ -72,7 +73,7 @@ export function shopTests(visit: () => Visit): void {
     await press(page, /^Pay \$/)
     await see(page, 'Order confirmed')
     const buyer = createBuyerClient({ servers: visit().cluster.report.buyers })
-    await buyer.login({ username: emailOf(username), password })
+    await buyer.login({ username, password })
     const lines = (await buyer.listOrders()).items.flatMap((order) => order.lines)
     expect(lines.map(({ name, quantity }) => `${quantity} ${name.split(',')[0]}`).sort()).toEqual([
       '1 Record Player',
@@ -149,9 +150,10 @@ export function shopTests(visit: () => Visit): void {
     await use('Add to cart')
     for (const name of ['Go to cart', 'Check out']) await use(name)
     await tabTo('Email')
-    await keyboard.type(emailOf(newUsername()))
-    await tabTo('Password')
-    await keyboard.type(`${password}\n`)
+    const email = emailOf(newUsername())
+    await keyboard.type(`${email}\n`)
+    await expect.poll(() => page.evaluate('document.activeElement.name')).toBe('code')
+    await keyboard.type(`${await codeSentTo(mailbox(), email)}\n`)
     const street = { 'Full name': 'Ada', Country: 'Canada', 'Street address': '12 Main Street' }
     const place = { City: 'Banff', Province: 'AB', 'Postal code': 'T1L 1A1' }
     for (const [label, text] of Object.entries({ ...street, ...place })) {
@@ -227,7 +229,7 @@ export function shopTests(visit: () => Visit): void {
     const page = await atCheckout(visit(), '2-2', username)
     await look(page, 'shop-checkout')
     const elsewhere = createBuyerClient({ servers: cluster.report.buyers })
-    await elsewhere.login({ username: emailOf(username), password })
+    await elsewhere.login({ username, password })
     await payDespite(page, () => elsewhere.endOtherSessions())
     await see(page, 'Your session has ended')
     await look(page, 'shop-login')
@@ -244,7 +246,7 @@ export function shopTests(visit: () => Visit): void {
     await other.saveCart()
     const page = await atCheckout(visit(), '2-2', first)
     const elsewhere = createBuyerClient({ servers: report.buyers })
-    await elsewhere.login({ username: emailOf(first), password })
+    await elsewhere.login({ username: first, password })
     await payDespite(page, () => elsewhere.endOtherSessions())
     await see(page, 'Your session has ended')
     const sent: string[] = []

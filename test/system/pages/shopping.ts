@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
+import { codeSentTo, type Mailbox } from '../../e2e/mail/mailbox.ts'
 import { newBuyer } from '../../e2e/people.ts'
 import { createAccount, follow, logIn, press, see, type Visit } from './browser.ts'
 
@@ -101,4 +102,17 @@ export async function thumbnailShown(page: Page, link?: string): Promise<string 
     return naturalWidth > 0 ? new URL(currentSrc).search : undefined
   }
   return around.locator('img').first().evaluate(queryOf)
+}
+
+export async function askForCode(page: Page, email: string): Promise<void> {
+  await page.getByLabel('Email', { exact: true }).fill(email)
+  await press(page, 'Email me a code')
+  await page.getByLabel('6-digit code').waitFor()
+}
+
+export async function enterWithCode(page: Page, mailbox: Mailbox, email: string): Promise<void> {
+  await askForCode(page, email)
+  await page.getByLabel('6-digit code').fill(await codeSentTo(mailbox, email))
+  await press(page, 'Continue')
+  await page.getByRole('button', { name: 'Log out' }).waitFor()
 }

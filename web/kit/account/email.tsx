@@ -1,35 +1,20 @@
 /** The account's e-mail address, and the hint for those who have none. */
-import { signal } from '@preact/signals'
 import { Mail } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { isGeneratedUsername } from '../../../common/office/mail.ts'
 import type { EmailBody } from '../../../roles/api/account-bodies.ts'
 import type { EmailRequest } from '../../../roles/api/account-client.ts'
-import { Badge, Button, Field } from '../components.tsx'
+import { Badge, Button, Dialog, Field, Form, Notice } from '../components.tsx'
 import { toast } from '../frame.tsx'
-import { Loaded, type Loading, useLoad } from '../loading.tsx'
+import { Loaded, useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
-import { fieldProblem } from '../words.ts'
+import { fieldProblem, formProblem } from '../words.ts'
+import { CodeField, isAboutCode, type SentCode, sendsCodes, typedCode } from './code.tsx'
+import { noteChange, useEmail } from './own-email.ts'
 import { PasswordDialog, Section } from './parts.tsx'
 
 type Props = { readonly session: Session }
-
-/** A counter that triggers a reload. */
-const changes = signal(0)
-
-function noteChange(): void {
-  changes.value += 1
-}
-
-function useEmail(session: Session): Loading<EmailBody> {
-  // The link is mostly opened in another window.
-  useEffect(() => {
-    addEventListener('focus', noteChange)
-    return () => removeEventListener('focus', noteChange)
-  }, [])
-  return useLoad(String(changes.value), () => session.call(() => session.client.email()))
-}
 
 /** `confirmed`: the address that the account has. Setting that again sends no mail. */
 export async function setEmail(
@@ -46,7 +31,7 @@ export async function setEmail(
   )
 }
 
-type Task = 'set' | 'repeat' | 'remove'
+type Task = 'set' | 'prove' | 'repeat' | 'remove'
 
 export function EmailSection({ session }: Props) {
   const loading = useEmail(session)
@@ -94,9 +79,10 @@ function Addresses({
             <strong>{pending}</strong> <Badge tone="warning">Not confirmed yet</Badge>
           </p>
           <small class="muted">
-            Open the link that we have sent there. It works for a day.
+            {signedUpWith === pending
+              ? 'Confirm it, or change it if it is mistyped. Until then, our emails have no details.'
+              : 'Open the link that we have sent there. It works for a day.'}
             {address !== null && ' Until then, emails go to your confirmed address.'}
-            {signedUpWith === pending && ' Until then, our emails leave out your personal details.'}
             {signedUpWith &&
               signedUpWith !== pending &&
               ` Until then, log in with ${signedUpWith}.`}
@@ -105,6 +91,11 @@ function Addresses({
       )}
       {!hasAny && <p>You have not added an email address.</p>}
       <div class="row">
+        {pending !== null && sendsCodes() && (
+          <Button look="primary" onClick={() => onTask('prove')}>
+            Confirm with a code
+          </Button>
+        )}
         {pending !== null && <Button onClick={() => onTask('repeat')}>Resend link</Button>}
         <Button look={hasAny ? 'plain' : 'primary'} onClick={() => onTask('set')}>
           {hasAny ? 'Change address' : 'Add an address'}
@@ -123,6 +114,7 @@ type TaskProps = Props & {
 
 function TaskDialog({ task, email: { address, pending }, ...dialog }: TaskProps) {
   const { session } = dialog
+  if (task === 'prove') return <CodeDialog {...dialog} email={pending ?? ''} />
   if (task === 'remove') {
     const remove = async (password: string): Promise<void> => {
       await session.call(() => session.client.removeEmail({ password })).finally(noteChange)
@@ -165,21 +157,41 @@ function TaskDialog({ task, email: { address, pending }, ...dialog }: TaskProps)
   )
 }
 
+type CodeDialogProps = Pick<TaskProps, 'session' | 'onClose'> & { readonly email: string }
+
+function CodeDialog({ session, email, onClose }: CodeDialogProps) {
+  const [sent, setSent] = useState<SentCode>()
+  const { isBusy, error, run } = useAction()
+  const confirm = (text: (name: string) => string) =>
+    run(async () => {
+      const request = { emailCode: typedCode(text) }
+      await session.call(() => session.client.confirmOwnEmail(request)).finally(noteChange)
+      toast('Your address is confirmed.')
+      onClose()
+    })
+  const problem = isAboutCode(error)
+    ? undefined
+    : (fieldProblem(error, 'emailCode') ?? formProblem(error))
+  return (
+    <Dialog title="Confirm your address" onClose={onClose}>
+      <Form onSubmit={confirm}>
+        {!sent && <p>We will send a code to {email}.</p>}
+        <CodeField {...{ session, email, sent, error }} onSent={setSent} />
+        {problem && <Notice tone="bad">{problem}</Notice>}
+        {sent && (
+          <Button type="submit" look="primary" isBusy={isBusy}>
+            Confirm my address
+          </Button>
+        )}
+      </Form>
+    </Dialog>
+  )
+}
+
 /** Only for an account without a confirmed address. `children` go on: "… to hear of this". */
 export function EmailHint({ session, children }: Props & { readonly children: ComponentChildren }) {
   const { value } = useEmail(session)
   if (value === undefined || value.address !== null) return null
-  if (value.signedUpWith === value.pending) {
-    return (
-      <p class="email-hint muted">
-        <Mail size={18} />
-        <span>
-          Emails about your orders go to <strong>{value.pending}</strong>. Mistyped?{' '}
-          <a href="/account">Change the address</a>
-        </span>
-      </p>
-    )
-  }
   return (
     <p class="email-hint muted">
       <Mail size={18} />

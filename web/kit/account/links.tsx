@@ -1,4 +1,4 @@
-/** The pages to which the links in mails lead. They need no login: the token is the proof. */
+/** The pages to which the links in mails lead. The token shows who reads the mailbox. */
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { newKey } from '../client-runtime.ts'
@@ -7,7 +7,7 @@ import { Heading } from '../frame.tsx'
 import { useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
 import { fieldProblem, formProblem, hasCode } from '../words.ts'
-import { ForgottenForm } from './login.tsx'
+import { ForgottenForm, LoginForm } from './login.tsx'
 import { NewPasswordField } from './parts.tsx'
 
 type Props = { readonly session: Session }
@@ -56,7 +56,11 @@ export function ConfirmPage({ session }: Props) {
   return (
     <Card title="Your email address">
       {link ? (
-        <Confirm key={link.idempotencyKey} session={session} link={link} />
+        <Confirm
+          key={`${link.idempotencyKey} ${session.holder.value?.id}`}
+          session={session}
+          link={link}
+        />
       ) : (
         <Unconfirmed why="This page needs the link in your email." />
       )}
@@ -64,22 +68,20 @@ export function ConfirmPage({ session }: Props) {
   )
 }
 
-/** It takes a click, because the scanners of mail providers open links and run their scripts. */
-function Confirm({ session, link }: Props & { readonly link: Link }) {
+/**
+ * It takes a click, because the scanners of mail providers open links and run their scripts. A buyer
+ * must also be logged in. Otherwise she could give her address to a stranger's account, and her next
+ * code would lead her into that.
+ */
+function Confirm({ session, link: { token, idempotencyKey } }: Props & { readonly link: Link }) {
   const [isDone, setDone] = useState(false)
   const { isBusy, error, run } = useAction()
-  const [needsPassword, setNeedsPassword] = useState(false)
-  const confirm = (text: (name: string) => string) =>
+  const isShop = session.role === 'buyer'
+  const send = isShop ? session.client.confirmOwnEmail : session.client.confirmEmail
+  const confirm = () =>
     run(async () => {
-      const { token, idempotencyKey } = link
-      const request = { token, ...(needsPassword && { password: text('password') }) }
-      try {
-        await session.browse(() => session.client.confirmEmail(request, { idempotencyKey }))
-        setDone(true)
-      } catch (error) {
-        if (needsPassword || !hasCode(error, 'WRONG_PASSWORD')) throw error
-        setNeedsPassword(true)
-      }
+      await session.browse(() => send({ token }, { idempotencyKey }))
+      setDone(true)
     })
   if (isDone) {
     return (
@@ -91,28 +93,28 @@ function Confirm({ session, link }: Props & { readonly link: Link }) {
       </>
     )
   }
-  if (isUseless(error)) return <Unconfirmed why="This link is used or has expired." />
-  const isWrong = hasCode(error, 'WRONG_PASSWORD')
-  const problem = isWrong ? undefined : formProblem(error)
+  if (isShop && session.holder.value === undefined) {
+    return (
+      <>
+        <p>
+          If you have entered this address for your account, log in to it. If not, close this page.
+        </p>
+        {session.prompt.value === undefined && <LoginForm session={session} expectsKnown />}
+      </>
+    )
+  }
+  if (isUseless(error)) {
+    const why = `This link is used or has expired${isShop ? ', or it is for another account' : ''}.`
+    return <Unconfirmed why={why} />
+  }
+  const problem = formProblem(error)
   return (
     <Form onSubmit={confirm}>
       <p>If you have entered this address for your account, confirm it. If not, close this page.</p>
-      {needsPassword && (
-        <Field
-          label="Password"
-          name="password"
-          type="password"
-          autocomplete="current-password"
-          required
-          hint="Enter the password that you signed up with, so that we know the account is yours."
-          problem={isWrong ? 'This is not its password.' : fieldProblem(error, 'password')}
-        />
-      )}
       {problem && <Notice tone="bad">{problem}</Notice>}
       <Button type="submit" look="primary" isBusy={isBusy}>
         Confirm my address
       </Button>
-      {needsPassword && <a href="/account/reset">Forgot your password?</a>}
     </Form>
   )
 }
@@ -153,10 +155,16 @@ function Reset({ session, link }: Props & { readonly link: Link }) {
   const [isDone, setDone] = useState(false)
   // A key stands for one request, so each password that is tried has its own.
   const [keys] = useState(() => new Map<string, string>())
-  const { isBusy, error, run } = useAction()
+  const [needsDigits, setNeedsDigits] = useState(false)
+  const [hasTriedDigits, setTriedDigits] = useState(false)
+  const { isBusy, error, run } = useAction((failure) => {
+    setTriedDigits(needsDigits)
+    if (hasCode(failure, 'CARD_DIGITS_REQUIRED')) setNeedsDigits(true)
+  })
   const reset = (text: (name: string) => string) =>
     run(async () => {
-      const request = { token: link.token, newPassword: text('newPassword') }
+      const digits = needsDigits && { cardLast4: text('cardLast4').trim() }
+      const request = { token: link.token, newPassword: text('newPassword'), ...digits }
       const idempotencyKey = keys.get(request.newPassword) ?? newKey()
       keys.set(request.newPassword, idempotencyKey)
       await session.browse(() => session.client.resetPassword(request, { idempotencyKey }))
@@ -186,11 +194,23 @@ function Reset({ session, link }: Props & { readonly link: Link }) {
       </>
     )
   }
-  const problem = formProblem(error)
+  const isAboutDigits = hasCode(error, 'CARD_DIGITS_REQUIRED')
+  const problem = isAboutDigits && !hasTriedDigits ? undefined : formProblem(error)
   return (
     <Form onSubmit={reset}>
       <p class="muted">This logs you out on all your devices.</p>
       <NewPasswordField error={error} />
+      {needsDigits && (
+        <Field
+          label="Last four digits of your card"
+          name="cardLast4"
+          inputMode="numeric"
+          autocomplete="off"
+          required
+          hint="This address was never confirmed, so we ask for a card that you have paid with here. If you do not have it any more, ask the marketplace to give you the account back."
+          problem={fieldProblem(error, 'cardLast4')}
+        />
+      )}
       {problem && <Notice tone="bad">{problem}</Notice>}
       <Button type="submit" look="primary" isBusy={isBusy}>
         Set the password

@@ -7,38 +7,35 @@ import { toast } from '../frame.tsx'
 import { LegalNote } from '../legal/pages.tsx'
 import { useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
-import { fieldProblem, formProblem, hasCode, problemText } from '../words.ts'
+import { fieldProblem, formProblem, problemText } from '../words.ts'
+import { sendsCodes } from './code.tsx'
+import { CodeLogin } from './code-login.tsx'
 import { setEmail } from './email.tsx'
 import { NEW_PASSWORD_HINT } from './parts.tsx'
 
 type Props = { readonly session: Session }
 
-const ways = [
-  ['known', 'Log in'],
-  ['new', 'Sign up'],
-] as const
+type LoginProps = Props & {
+  /** Where no code can be sent, it begins with "Sign up". */
+  readonly expectsNew?: boolean
+  /** It begins with the password, because a code might lead into a new account. */
+  readonly expectsKnown?: boolean
+}
 
-/** `expectsNew`: it begins with "Sign up". */
-export function LoginForm({ session, expectsNew }: Props & { readonly expectsNew?: boolean }) {
-  const [way, setWay] = useState(expectsNew ? 'new' : 'known')
-  const { isBusy, error, run } = useAction()
-  if (way === 'forgotten') {
-    return (
-      <>
-        <ForgottenForm session={session} />
-        <Button look="quiet" onClick={() => setWay('known')}>
-          Back to login
-        </Button>
-      </>
-    )
-  }
-  const isNew = way === 'new'
-  const isShop = session.role === 'buyer'
-  const problem = isShop ? problemInShop(error) : formProblem(error)
-  const submit = (text: (name: string) => string) =>
-    run(() => (isShop && isNew ? signUp(session, text) : enter(session, text, isNew)))
+/** `email` is what she has typed so far. With `why`, no code has come, and a username is offered. */
+type Step = {
+  readonly way: 'code' | 'known' | 'new' | 'forgotten'
+  readonly email: string
+  readonly why?: string
+}
+
+export function LoginForm({ session, expectsNew, expectsKnown }: LoginProps) {
+  const first = sendsCodes() && !expectsKnown ? 'code' : expectsNew ? 'new' : 'known'
+  const [step, setStep] = useState<Step>({ way: first, email: '' })
+  const { way, email } = step
+  const goTo = (next: Step['way']): void => setStep({ ...step, way: next })
   return (
-    <Form onSubmit={submit}>
+    <div class="stack">
       {session.hasExpired.value && (
         <Notice tone="plain">
           {session.wasBeingDeleted
@@ -46,15 +43,74 @@ export function LoginForm({ session, expectsNew }: Props & { readonly expectsNew
             : 'Your session has ended. Log in again to continue.'}
         </Notice>
       )}
-      <Choice label="Account" value={way} options={ways} onChange={setWay} />
+      {way === 'code' && (
+        <CodeLogin session={session} email={email} onDetour={setStep}>
+          <Stay session={session} />
+        </CodeLogin>
+      )}
+      {(way === 'known' || way === 'new') && <PasswordForm {...{ session, step, goTo }} />}
+      {way === 'forgotten' && (
+        <>
+          <ForgottenForm session={session} />
+          <Button look="quiet" onClick={() => goTo('known')}>
+            Back to login
+          </Button>
+        </>
+      )}
+      {way !== 'code' && sendsCodes() && (
+        <Button look="link" onClick={() => goTo('code')}>
+          Use a code by email instead
+        </Button>
+      )}
+    </div>
+  )
+}
+
+function Stay({ session }: Props) {
+  const isShop = session.role === 'buyer'
+  return (
+    <label class="tick">
+      <input type="checkbox" name="stay" defaultChecked={isShop} />{' '}
+      {isShop ? 'Keep me logged in' : 'Stay logged in'}
+    </label>
+  )
+}
+
+const ways = [
+  ['known', 'Log in'],
+  ['new', 'Sign up'],
+] as const
+
+type PasswordProps = Props & { readonly step: Step; readonly goTo: (way: Step['way']) => void }
+
+function PasswordForm({ session, step: { way, email, why }, goTo }: PasswordProps) {
+  const { isBusy, error, run } = useAction()
+  const isNew = way === 'new'
+  const problem = formProblem(error)
+  return (
+    <Form onSubmit={(text) => run(() => enter(session, text, isNew))}>
+      {why && (
+        <Notice tone="warning" takesFocus>
+          {why} You can go on with a username and a password instead.
+        </Notice>
+      )}
+      {(why || !sendsCodes()) && (
+        <Choice
+          label="Account"
+          value={way}
+          options={ways}
+          onChange={(next) => goTo(next === 'new' ? 'new' : 'known')}
+        />
+      )}
       <Field
-        {...(isShop ? emailField(isNew) : { label: isNew ? 'Username' : 'Username or email' })}
+        label={isNew ? 'Username' : 'Username or email'}
         name="username"
         autocomplete="username"
         autocapitalize="none"
         dir="auto"
         required
-        problem={fieldProblem(error, isShop && isNew ? 'email' : 'username')}
+        defaultValue={why ? '' : email}
+        problem={fieldProblem(error, 'username')}
       />
       <Field
         label="Password"
@@ -65,18 +121,15 @@ export function LoginForm({ session, expectsNew }: Props & { readonly expectsNew
         hint={isNew ? NEW_PASSWORD_HINT : undefined}
         problem={fieldProblem(error, 'password')}
       />
-      {isNew && !isShop && <NewcomerFields error={error} />}
-      <label class="tick">
-        <input type="checkbox" name="stay" defaultChecked={isShop} />{' '}
-        {isShop ? 'Keep me logged in' : 'Stay logged in'}
-      </label>
+      {isNew && <NewcomerFields {...{ session, email, error }} />}
+      <Stay session={session} />
       {isNew && <LegalNote before="you create an account" />}
       {problem && <Notice tone="bad">{problem}</Notice>}
       <Button type="submit" look="primary" isBusy={isBusy}>
         {isNew ? 'Create account' : 'Log in'}
       </Button>
       {!isNew && (
-        <Button look="link" onClick={() => setWay('forgotten')}>
+        <Button look="link" onClick={() => goTo('forgotten')}>
           Forgot your password?
         </Button>
       )}
@@ -84,44 +137,27 @@ export function LoginForm({ session, expectsNew }: Props & { readonly expectsNew
   )
 }
 
-/** Accounts that have a username can go on using it, so only a sign-up needs an address. */
-function emailField(isNew: boolean) {
-  const field = { label: 'Email', inputMode: 'email' } as const
-  return isNew
-    ? {
-        ...field,
-        type: 'email' as const,
-        hint: 'For your orders, and to log in. Check it for typos.',
-      }
-    : { ...field, hint: 'Or your username, if you have one.' }
-}
+type NewcomerProps = Props & { readonly email: string; readonly error: unknown }
 
-function problemInShop(error: unknown): string | undefined {
-  if (hasCode(error, 'BAD_CREDENTIALS')) return 'Wrong email or password.'
-  return formProblem(error)
-}
-
-function signUp(session: Session, text: (name: string) => string): Promise<void> {
-  const account = { email: text('username').trim(), password: text('password') }
-  return session.logIn(account, { isNew: true, stayLoggedIn: text('stay') !== '' })
-}
-
-function NewcomerFields({ error }: { readonly error: unknown }) {
+function NewcomerFields({ session, email, error }: NewcomerProps) {
   return (
     <>
-      <Field
-        label="Display name"
-        name="name"
-        autocomplete="nickname"
-        dir="auto"
-        hint="Optional. Without one, your username is shown."
-        problem={fieldProblem(error, 'name')}
-      />
+      {session.role === 'seller' && (
+        <Field
+          label="Display name"
+          name="name"
+          autocomplete="nickname"
+          dir="auto"
+          hint="Optional. Without one, your username is shown."
+          problem={fieldProblem(error, 'name')}
+        />
+      )}
       <Field
         label="Email"
         name="email"
         type="email"
         autocomplete="email"
+        defaultValue={email}
         hint="Optional. For order updates, and to reset a forgotten password."
         problem={fieldProblem(error, 'email')}
       />
@@ -164,7 +200,6 @@ export function ForgottenForm({ session }: Props) {
       await session.browse(() => session.client.askForPasswordReset({ usernameOrEmail }))
       setAsked(true)
     })
-  const isShop = session.role === 'buyer'
   const problem = formProblem(error)
   if (isAsked) {
     return (
@@ -173,11 +208,8 @@ export function ForgottenForm({ session }: Props) {
         takesFocus
         action={<Button onClick={() => setAsked(false)}>Ask again</Button>}
       >
-        {isShop
-          ? 'If an account has this address'
-          : 'If that account has a confirmed email address'}
-        , an email is on its way. Its link works once, for an hour. If none arrives, check your spam
-        folder.
+        If that account has an email address, an email is on its way. Its link works once, for an
+        hour. If none arrives, check your spam folder.
       </Notice>
     )
   }
@@ -185,7 +217,7 @@ export function ForgottenForm({ session }: Props) {
     <Form onSubmit={ask}>
       <p>We will email you a link to reset your password.</p>
       <Field
-        {...(isShop ? emailField(false) : { label: 'Username or email' })}
+        label="Username or email"
         name="usernameOrEmail"
         autocomplete="username"
         autocapitalize="none"

@@ -7,6 +7,7 @@ import { toast, toastProblem } from '../frame.tsx'
 import { Paged, useAction, useLoad } from '../loading.tsx'
 import type { Session } from '../session.ts'
 import { abridged, hasCode, isolated, timeText } from '../words.ts'
+import { noteChange, useEmail } from './own-email.ts'
 import { NewPasswordField, PasswordDialog, Section } from './parts.tsx'
 import { programText } from './programs.ts'
 
@@ -24,21 +25,31 @@ async function ending(session: Session, work: () => Promise<unknown>): Promise<v
 
 export function PasswordSection({ session }: Props) {
   const [isOpen, setOpen] = useState(false)
+  const isFirst = useEmail(session).value?.lacksPassword
   async function change(currentPassword: string, text: (name: string) => string): Promise<void> {
     const request = { currentPassword, newPassword: text('newPassword') }
     await ending(session, () => session.client.changePassword(request))
-    toast('Your password is changed.')
+    noteChange()
+    toast(isFirst ? 'Your password is set.' : 'Your password is changed.')
   }
   return (
     <Section
       title="Password"
-      note="Changing it logs you out on your other devices."
-      action={<Button onClick={() => setOpen(true)}>Change password</Button>}
+      note={
+        isFirst
+          ? 'You log in with a code by email. A password also works when no email comes.'
+          : 'Changing it logs you out on your other devices.'
+      }
+      action={
+        <Button onClick={() => setOpen(true)}>
+          {isFirst ? 'Set a password' : 'Change password'}
+        </Button>
+      }
     >
       {isOpen && (
         <PasswordDialog
           session={session}
-          title="Change your password"
+          title={isFirst ? 'Set a password' : 'Change your password'}
           action="Save password"
           work={change}
           after={(error) => <NewPasswordField error={error} />}

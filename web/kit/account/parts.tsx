@@ -1,10 +1,14 @@
 /** What the sections of the account page are made of. */
 import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import { oneTimePassword } from '../../../common/email-codes.ts'
 import { isGeneratedUsername } from '../../../common/office/mail.ts'
 import { Button, Dialog, Field, Form, Notice } from '../components.tsx'
 import { useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
 import { fieldProblem, formProblem, hasCode } from '../words.ts'
+import { CodeField, type SentCode, typedCode } from './code.tsx'
+import { useEmail } from './own-email.ts'
 
 export const NEW_PASSWORD_HINT = 'At least 8 characters.'
 
@@ -48,16 +52,26 @@ type PasswordDialogProps = {
   readonly remedy?: (error: unknown) => ComponentChildren
 }
 
-/** For a change that needs the password, so that an open browser is not enough to make it. */
+/**
+ * For a change that needs the password, so that an open browser is not enough to make it. An account
+ * without one gets a code instead.
+ */
 export function PasswordDialog(props: PasswordDialogProps) {
   const { session, title, action, isDangerous, work, onClose, children, after, remedy } = props
   const { isBusy, error, run } = useAction()
+  const { value: email, error: unknownEmail } = useEmail(session)
+  const codeGoesTo = email?.lacksPassword && email.address
+  const isKnown = session.role === 'seller' || email !== undefined || unknownEmail !== undefined
+  const [sent, setSent] = useState<SentCode>()
+  const isReady = codeGoesTo ? sent !== undefined : isKnown
   const submit = (text: (name: string) => string) =>
     run(async () => {
-      await work(text('password'), text)
+      if (!isReady) return
+      await work(codeGoesTo ? oneTimePassword(typedCode(text)) : text('password'), text)
       onClose()
     })
   const username = session.account.value?.username ?? ''
+  const login = isGeneratedUsername(username) ? (email?.address ?? email?.signedUpWith) : username
   const isWrong = hasCode(error, 'WRONG_PASSWORD')
   const ofField = fieldProblem(error, 'password') ?? fieldProblem(error, 'currentPassword')
   const problem = isWrong ? undefined : formProblem(error)
@@ -65,26 +79,38 @@ export function PasswordDialog(props: PasswordDialogProps) {
     <Dialog title={title} onClose={onClose}>
       <Form onSubmit={submit}>
         {children?.(error)}
-        <Field
-          label="Current password"
-          name="password"
-          type="password"
-          autocomplete="current-password"
-          required
-          problem={isWrong ? 'This is not your password.' : ofField}
-        />
+        {codeGoesTo ? (
+          <>
+            {!sent && <p>To make sure that it is you, we will send a code to {codeGoesTo}.</p>}
+            <CodeField {...{ session, sent, error }} email={codeGoesTo} onSent={setSent} />
+          </>
+        ) : (
+          isKnown && (
+            <Field
+              label="Current password"
+              name="password"
+              type="password"
+              autocomplete="current-password"
+              required
+              problem={isWrong ? 'This is not your password.' : ofField}
+            />
+          )
+        )}
         {after?.(error)}
         {/* It tells a password manager which account this is. */}
-        {!isGeneratedUsername(username) && (
-          <input hidden readOnly autocomplete="username" value={username} />
-        )}
+        {login && <input hidden readOnly autocomplete="username" value={login} />}
         {problem && (
           <Notice tone="bad">
             {problem} {remedy?.(error)}
           </Notice>
         )}
         <div class="row">
-          <Button type="submit" look={isDangerous ? 'danger' : 'primary'} isBusy={isBusy}>
+          <Button
+            type="submit"
+            look={isDangerous ? 'danger' : 'primary'}
+            isBusy={isBusy}
+            isOff={!isReady}
+          >
             {action}
           </Button>
           <Button onClick={onClose}>Cancel</Button>

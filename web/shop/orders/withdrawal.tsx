@@ -90,7 +90,7 @@ function WithdrawalDialog({ order, onChange, onClose }: Props & { readonly onClo
 function Sender({ order }: Pick<Props, 'order'>) {
   const email = useLoad('', () => session.call(() => buyer.email())).value
   const name = order.address?.name ?? order.collector ?? session.holder.value?.name
-  const to = email?.address ?? email?.signedUpWith
+  const to = email?.address
   return (
     <p class="muted">
       {name && (
