@@ -4,6 +4,8 @@ import { createServer, type IncomingMessage } from 'node:http'
 import sharp from 'sharp'
 import { stripMetadata } from '../common/metadata/strip.ts'
 import { picturePath } from '../common/pictures.ts'
+import { operatorCluster } from '../operations/cluster/cluster.ts'
+import { newWrite, withDeadline, withOffice } from '../operations/cluster/office/calls.ts'
 import { listenLocally } from '../platform/testing/listen.ts'
 import { send } from './rest/http.ts'
 
@@ -14,7 +16,7 @@ export function plainPicture(background: string, width = 40): Promise<Buffer> {
     .toBuffer()
 }
 
-/** Where the file is served after any of our clients has sent it. */
+/** Where the file is served after it was uploaded. */
 export const cleanPathOf = (file: Buffer): string =>
   picturePath(createHash('sha256').update(stripMetadata(file)).digest('hex'))
 
@@ -29,6 +31,19 @@ export async function sendAsItIs(
   const url = `${sellers[0]}/v1/items/${itemId}/pictures`
   const { text } = await send({ url, method: 'POST', headers, body })
   return JSON.parse(text).pictures.at(-1)
+}
+
+/** Adds a JPEG with its metadata, as the servers of 0.5.0 did. Resolves with its path. */
+export async function storeAsItIs(
+  { dataDir }: { readonly dataDir: string },
+  { id: itemId, sellerId }: { readonly id: string; readonly sellerId: number },
+  bytes: Buffer,
+): Promise<string> {
+  const request = { context: newWrite(), sellerId, itemId, picture: { type: 'image/jpeg', bytes } }
+  await withOffice(operatorCluster(dataDir), ({ products }) =>
+    products.addPicture(request, withDeadline()),
+  )
+  return picturePath(createHash('sha256').update(bytes).digest('hex'))
 }
 
 /**

@@ -14,14 +14,16 @@ const keptTypes: ReadonlySet<string> = new Set([
   ...['acTL', 'fcTL', 'fdAT'],
 ])
 
-/** A file in which no pixels are found stays as it is. */
+const metadataTypes: ReadonlySet<string> = new Set(['eXIf', 'tEXt', 'zTXt', 'iTXt'])
+
+/** A file in which neither pixels nor metadata are found stays as it is. */
 export function stripPng(file: Uint8Array): Uint8Array {
   const clean = new ByteWriter(file.length).raw(file.subarray(0, SIGNATURE_BYTES))
-  let hasPixels = false
+  let isUnderstood = false
   for (let at = SIGNATURE_BYTES, type = ''; at < file.length && type !== 'IEND';) {
     const end = at + 12 + bigEndianAt(file, at, 4)
     type = textAt(file, at + 4, 4)
-    hasPixels ||= type === 'IDAT'
+    isUnderstood ||= type === 'IDAT' || metadataTypes.has(type)
     if (keptTypes.has(type)) clean.raw(file.subarray(at, end))
     const exif = type === 'eXIf' && end <= file.length && reduceExif(file.subarray(at + 8, end - 4))
     if (exif) {
@@ -30,7 +32,7 @@ export function stripPng(file: Uint8Array): Uint8Array {
     }
     at = end
   }
-  return hasPixels ? clean.finish() : file
+  return isUnderstood ? clean.finish() : file
 }
 
 /** Browsers have no zlib. */

@@ -75,6 +75,14 @@ it('a JPEG that is cut off in its pixels still loses its metadata', async () => 
   expect(strip(file.subarray(0, -9))).toEqual(strip(file).subarray(0, -9))
 })
 
+it('a PNG or WebP without pixels still loses its metadata', async () => {
+  const png = await photo({ format: 'png' })
+  const webp = (await photo({ format: 'webp' })).toString('latin1').replace('VP8 ', 'LOST')
+  for (const file of [png.subarray(0, png.indexOf('IDAT') - 4), latin1(webp)]) {
+    expect([file.includes(secret), strip(file).includes(secret)]).toEqual([true, false])
+  }
+})
+
 it('a JPEG keeps what says that it is CMYK or Adobe RGB', async () => {
   const cmyk = await plain().toColourspace('cmyk').jpeg().toBuffer()
   expect([cmyk.includes('Adobe'), stripMetadata(cmyk)]).toEqual([true, cmyk])

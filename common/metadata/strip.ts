@@ -4,6 +4,8 @@
  *
  * Pixels are never decoded. So no quality is lost, and Node and all browsers give the same bytes.
  * A change of the result changes the hashes that a repeated import compares.
+ *
+ * Servers strip every upload. Clients do it first, to send less and to know the picture's hash.
  */
 import { stripJpeg } from './jpeg.ts'
 import { hasTextAt } from './parts.ts'

@@ -7,15 +7,17 @@ type Chunk = { readonly type: string; readonly data: Uint8Array }
 
 const pixelTypes = ['VP8 ', 'VP8L', 'ALPH']
 const keptTypes = [...pixelTypes, 'VP8X', 'ICCP', 'ANIM']
+const contentTypes = [...pixelTypes, 'ANMF', 'EXIF', 'XMP ']
 /** In the first byte of VP8X. */
 const flags = { exif: 0x08, xmp: 0x04 }
 /** Of ANMF, before the chunks of the frame. */
 const FRAME_HEADER_BYTES = 16
 
-/** A file in which no pixels are found stays as it is. */
+/** A file in which neither pixels nor metadata are found stays as it is. */
 export function stripWebp(file: Uint8Array): Uint8Array {
-  const chunks = chunksIn(file.subarray(12, 8 + littleEndianAt(file, 4, 4))).flatMap(cleaned)
-  if (!chunks.some(({ type }) => type === 'ANMF' || pixelTypes.includes(type))) return file
+  const found = chunksIn(file.subarray(12, 8 + littleEndianAt(file, 4, 4)))
+  if (!found.some(({ type }) => contentTypes.includes(type))) return file
+  const chunks = found.flatMap(cleaned)
   const lost = flags.xmp | (chunks.some(({ type }) => type === 'EXIF') ? 0 : flags.exif)
   const withFlags = ({ type, data }: Chunk): Chunk => ({
     type,

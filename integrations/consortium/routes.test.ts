@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import sharp from 'sharp'
 import { expect, it, onTestFinished } from 'vitest'
+import { photo, secret } from '../../common/metadata/photo.fixture.ts'
 import { serveApp } from '../../platform/http/testing.ts'
 import { routesForPartners } from './routes.ts'
 import { basePath } from './messages.ts'
@@ -23,6 +24,25 @@ it('the paths for partners list their methods, without a signature', async () =>
   expect(await ask('GET', '/holds/p1')).toEqual([405, 'OPTIONS, PUT'])
   expect(await ask('HEAD', '/catalogue')).toEqual([401, null])
   expect(await ask('OPTIONS', '/nothing')).toEqual([404, null])
+})
+
+it('a partner’s picture is served without its metadata [I14]', async () => {
+  const bytes = await photo()
+  const hash = createHash('sha256').update(bytes).digest('hex')
+  const partner = await serveApp((app) => {
+    app.get(`/pictures/${hash}`, (_, response) => void response.type('image/jpeg').send(bytes))
+  })
+  onTestFinished(() => partner.close(0))
+  const clock = { steadyMs: () => 0 }
+  const home = { partners: [{ name: 'nord', urls: [partner.url] }], clock } as never
+  const routes = routesForPartners({ home, known: async () => home }, {} as never, {} as never)
+  const server = await serveApp(routes.serve)
+  onTestFinished(() => server.close(0))
+  const served = Buffer.from(await (await fetch(`${server.url}/pictures/nord/${hash}`)).bytes())
+  expect([served.includes(secret), (await sharp(served).metadata()).orientation]).toEqual([
+    false,
+    6,
+  ])
 })
 
 it('a partner’s picture has thumbnails, and is gone ten minutes after its deletion', async () => {

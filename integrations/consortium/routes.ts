@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import type { Express } from 'express'
 import { AppError } from '../../common/errors.ts'
 import { LruMap } from '../../common/lru-map.ts'
+import { stripMetadata } from '../../common/metadata/strip.ts'
 import {
   isPictureHash,
   PICTURE_MAX_BYTES,
@@ -82,7 +83,8 @@ function servePicturesOfPartners(app: Express, watch: Watch, config: HomeConfig)
       .catch(() => undefined)
     const type = pictureTypes.find((one) => `${found?.headers['content-type']}`.startsWith(one))
     const isRight = found && createHash('sha256').update(found.data).digest('hex') === hash
-    return isRight && type ? { type, bytes: found.data } : undefined
+    // A partner may have stored the picture with its GPS position.
+    return isRight && type ? { type, bytes: Buffer.from(stripMetadata(found.data)) } : undefined
   }
   const find = async (partner: string, hash: string) => {
     const { partners, clock } = await watch.known()

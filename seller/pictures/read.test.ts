@@ -1,6 +1,8 @@
 import * as fc from 'fast-check'
+import sharp from 'sharp'
 import { describe, expect, it } from 'vitest'
-import { readPicture } from './read.ts'
+import { photo, secret } from '../../common/metadata/photo.fixture.ts'
+import { readLogo, readPicture } from './read.ts'
 
 const svg = (inside: string, attributes = ''): string =>
   btoa(`<svg xmlns="http://www.w3.org/2000/svg" ${attributes}>${inside}</svg>`)
@@ -18,6 +20,23 @@ describe('an uploaded picture', () => {
     expect(readPicture(png(4_096, 1)).type).toBe('image/png')
     expect(readPicture(svg('<g fill="red"><circle cx="1" r="2"/></g>')).type).toBe('image/svg+xml')
   })
+
+  it.each(['jpeg', 'png', 'webp'] as const)(
+    'in %s loses its position, and keeps its orientation and colours [I14]',
+    async (format) => {
+      const file = await photo({ format })
+      const base64 = Buffer.concat([file, await photo()]).toString('base64')
+      const { icc } = await sharp(file).metadata()
+      for (const { type, bytes } of [readPicture(base64), readLogo(base64, 65_536)]) {
+        expect([type, bytes.includes(secret)]).toEqual([`image/${format}`, false])
+        const stored = await sharp(bytes).metadata()
+        expect([stored.orientation, stored.icc, stored.xmp]).toEqual([6, icc, undefined])
+        // Room for the orientation alone.
+        expect(stored.exif?.length).toBeLessThanOrEqual(32)
+        expect(readPicture(bytes.toString('base64')).bytes).toEqual(bytes)
+      }
+    },
+  )
 
   it('is read or refused, whatever follows the beginning of a known format', async () => {
     const beginnings = [

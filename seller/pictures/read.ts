@@ -1,7 +1,11 @@
-/** Finds out what an uploaded picture is. Its bytes decide, not what its sender says. */
+/**
+ * Finds out what an uploaded picture is, and removes its metadata. Its bytes decide, not what its
+ * sender says. Every upload passes through here.
+ */
 import { imageDimensionsFromData } from 'image-dimensions'
 import sax from 'sax'
 import { AppError } from '../../common/errors.ts'
+import { stripMetadata } from '../../common/metadata/strip.ts'
 import {
   PICTURE_MAX_BYTES,
   PICTURE_SIDE_MAX_PIXELS,
@@ -10,13 +14,14 @@ import {
 } from '../../common/pictures.ts'
 import { invalid } from '../../platform/http/route.ts'
 
-/** Throws BODY_TOO_LARGE, INVALID_ARGUMENT. */
+/** Returns the bytes to store. Throws BODY_TOO_LARGE, INVALID_ARGUMENT. */
 export function readPicture(base64: string): { type: PictureType; bytes: Buffer } {
-  const bytes = Buffer.from(base64, 'base64')
-  if (bytes.length > PICTURE_MAX_BYTES) {
-    const message = `A picture can have at most ${PICTURE_MAX_BYTES} bytes, not ${bytes.length}`
+  const file = Buffer.from(base64, 'base64')
+  if (file.length > PICTURE_MAX_BYTES) {
+    const message = `A picture can have at most ${PICTURE_MAX_BYTES} bytes, not ${file.length}`
     throw new AppError('BODY_TOO_LARGE', { message })
   }
+  const bytes = Buffer.from(stripMetadata(file))
   if (isPlainDrawing(bytes)) return { type: 'image/svg+xml', bytes }
   const { width = 0, height = 0, type: format } = imageDimensionsFromData(bytes) ?? {}
   const type = pictureTypes.find((known) => known === `image/${format}`)
@@ -73,7 +78,8 @@ export function readLogo(
 ): ReturnType<typeof readPicture> {
   try {
     const logo = readPicture(base64)
-    if (logo.type !== 'image/svg+xml' && logo.bytes.length <= maxBytes) return logo
+    if (logo.type !== 'image/svg+xml' && Buffer.byteLength(base64, 'base64') <= maxBytes)
+      return logo
   } catch (error) {
     if (!(error instanceof AppError)) throw error
   }

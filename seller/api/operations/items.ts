@@ -144,8 +144,8 @@ export const changeUnits = defineOperation({
 
 const aboutPictures = `Takes JPEG, PNG or WebP of at most ${PICTURE_MAX_BYTES / 1024} KiB, or 8 KiB of \
 SVG with nothing but shapes. Instead of JSON you can send the file itself, with a \`Content-Type\` \
-such as \`image/jpeg\`. It is published byte for byte, so first remove metadata such as a GPS \
-position.`
+such as \`image/jpeg\`. Metadata such as a GPS position is removed, so take the picture's path \
+from the answer.`
 
 const onePixel =
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='

@@ -125,8 +125,8 @@ export const setShopLogo = defineOperation({
   summary: 'Set the logo of your shop',
   description:
     `Takes JPEG, PNG or WebP of at most ${SHOP_LOGO_MAX_BYTES / 1024} KiB. Instead of JSON you ` +
-    'can send the file itself, with a `Content-Type` such as `image/png`. It is published byte ' +
-    'for byte, so first remove metadata such as a GPS position.',
+    'can send the file itself, with a `Content-Type` such as `image/png`. Metadata such as a ' +
+    'GPS position is removed.',
   body: pictureUpload,
 })
 

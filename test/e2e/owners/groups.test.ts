@@ -19,7 +19,7 @@ import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'
 import { closePortals, keys, lines, partnerAt } from '../portals/portal.ts'
 import { send } from '../../rest/http.ts'
 import { photo } from '../../../common/metadata/photo.fixture.ts'
-import { cleanPathOf, sendAsItIs } from '../../picture-server.ts'
+import { cleanPathOf, storeAsItIs } from '../../picture-server.ts'
 import { operatingTests } from './operating.ts'
 import { searchAll } from './search.ts'
 
@@ -144,8 +144,8 @@ it('one purchase buys in two groups; sales, votes, ratings, pictures and refunds
 
 it('items clean-pictures reaches all groups, also for a picture that both have [H3]', async () => {
   const [[near = '', far = ''], file] = [await offer(), await photo()]
-  await sendAsItIs(cluster.report, sellers[0], near, file)
-  const path = await sendAsItIs(cluster.report, sellers[1], far, file)
+  await storeAsItIs(cluster.report, (await sellers[0].getItem(near)).item, file)
+  const path = await storeAsItIs(cluster.report, (await sellers[1].getItem(far)).item, file)
   expect((await command(cluster, 'items', 'clean-pictures')).stdout).toContain('Replaced 2')
   expect((await sellers[1].getItem(far)).item.pictures).toEqual([cleanPathOf(file)])
   await until(async () => (await fetch(`${cluster.report.buyers[0]}${path}`)).status === 404)

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
 import { operatorCluster } from '../../../operations/cluster/cluster.ts'
-import { withOffice } from '../../../operations/cluster/office/calls.ts'
+import { newWrite, withDeadline, withOffice } from '../../../operations/cluster/office/calls.ts'
 import { PICTURES_MAX } from '../../../common/listings.ts'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { commandLineCall } from '../../../office/work/office.ts'
@@ -12,7 +12,8 @@ import type { Market } from '../checkout/market.ts'
 import { commandsOf, fileWith } from '../office/commands.ts'
 import { newSeller, uniqueName } from '../people.ts'
 import { photo, secret } from '../../../common/metadata/photo.fixture.ts'
-import { cleanPathOf, sendAsItIs } from '../../picture-server.ts'
+import { send } from '../../rest/http.ts'
+import { cleanPathOf, sendAsItIs, storeAsItIs } from '../../picture-server.ts'
 import { codeOf, putUp } from './asking.ts'
 
 /** The cluster allows each seller 1 MiB of pictures. */
@@ -21,7 +22,7 @@ export function metadataRules(market: () => Market): void {
   const get = (path = '') => fetch(`${market().report.buyers[0]}${path}`)
   const textAt = async (path = '') => (await get(path)).text()
 
-  it('our clients send no metadata, and the servers keep what a program sends [I14]', async () => {
+  it('no upload keeps its metadata, whatever program sends it [I14]', async () => {
     const seller = await newSeller(market().report)
     const [{ id }, file] = [await putUp(seller), await photo()]
     for (const upload of [seller.setPicture, seller.addPicture]) {
@@ -29,11 +30,25 @@ export function metadataRules(market: () => Market): void {
       expect(pictures).toEqual([cleanPathOf(file)])
     }
     expect(await textAt(cleanPathOf(file))).not.toContain(secret)
-    expect(await textAt(await sendAsItIs(market().report, seller, id, file))).toContain(secret)
+    expect(await sendAsItIs(market().report, seller, id, file)).toBe(cleanPathOf(file))
+    expect((await seller.getItem(id)).item.pictures).toHaveLength(1)
     await seller.removeItems([id])
 
-    const { logo } = await json('settings', 'logo', fileWith(file))
-    expect(logo).toBe(cleanPathOf(file).replace('pictures', 'logos'))
+    const logoPath = cleanPathOf(file).replace('pictures', 'logos')
+    const headers = { Authorization: `Bearer ${seller.token}`, 'Content-Type': 'image/jpeg' }
+    const url = `${market().report.sellers[0]}/v1/shop/logo`
+    const { text } = await send({ url, method: 'PUT', headers, body: file })
+    expect(JSON.parse(text).logo).toBe(logoPath)
+    await seller.removeShopLogo()
+
+    await withOffice(operatorCluster(market().directory.path), async (office) => {
+      const picture = file.toString('base64')
+      await setLogo(commandLineCall(office), picture)
+      const settings = await changeFrontPage(commandLineCall(office), { picture })
+      expect(settings).toMatchObject({ logo: logoPath, front: { picture: logoPath } })
+      await changeFrontPage(commandLineCall(office), { picture: '' })
+    })
+    expect((await json('settings', 'logo', fileWith(file))).logo).toBe(logoPath)
     await said('settings', 'logo', '--remove')
   })
 
@@ -50,21 +65,19 @@ export function metadataRules(market: () => Market): void {
       const bare = await photo({ orientation: place + 1 })
       const file = Buffer.concat([bare], PICTURE_MAX_BYTES / 2)
       files.push(file)
-      paths.push(await sendAsItIs(market().report, seller, small.id, file))
+      paths.push(await storeAsItIs(market().report, small, file))
     }
     const another = seller.addPicture((await putUp(seller)).id, files[0]?.toString('base64') ?? '')
     expect(await codeOf(another)).toBe('QUANTITY_LIMIT')
-    const base64 = (await photo()).toString('base64')
+    const picture = { type: 'image/jpeg', bytes: await photo() }
     const shopLogo = { type: 'image/jpeg', bytes: await photo({ orientation: 3 }) }
     const { id: sellerId } = (await json('accounts', 'show', 'seller', name)).account
     await said('items', 'hide', small.id, '--reason', 'A forgery.')
     await said('accounts', 'suspend', 'seller', name, '--reason', 'Fraud.')
-    await withOffice(operatorCluster(market().directory.path), async (office) => {
-      const call = commandLineCall(office)
-      await setLogo(call, base64)
-      await changeFrontPage(commandLineCall(office), { picture: base64 })
-      const context = { requestId: name, fingerprint: '', keepForADay: false }
-      await office.customers.setShopLogo({ context, sellerId, logo: shopLogo }, call.withDeadline())
+    await withOffice(operatorCluster(market().directory.path), async ({ customers }) => {
+      await customers.setLogo({ context: newWrite(), logo: picture }, withDeadline())
+      await customers.changeFrontPage({ context: newWrite(), picture }, withDeadline())
+      await customers.setShopLogo({ context: newWrite(), sellerId, logo: shopLogo }, withDeadline())
     })
     const { logo } = await json('settings', 'show')
     const ofShop = `/logos/${createHash('sha256').update(shopLogo.bytes).digest('hex')}`
