@@ -132,8 +132,24 @@ export function createPortalsGroupClient(options: GroupClientOptions): PortalsGr
   return createGroupClient(portalsGroupDefinition(), { ...options, group: 'products' })
 }
 
+/** Reads need not wait, because all rows are shared until the upgrade. */
+const ofBusiness = (request?: { readonly business?: string } | null): number =>
+  request?.business ? 30 : 0
+
+const portalsSince: Since<PartnersDefinition> = {
+  PutClient: ofBusiness,
+  DeleteClient: ofBusiness,
+  PutOrder: ofBusiness,
+  PutOrderInSteps: ({ order }) => ofBusiness(order),
+  DeleteOrder: ofBusiness,
+  ListClientIds: () => 30,
+}
+
 export function portalsGroupDefinition(): PartnersDefinition {
-  return loadService<PartnersDefinition>(portalsGroupProto, 'agora.products.v1.Partners')
+  return withSince(
+    loadService<PartnersDefinition>(portalsGroupProto, 'agora.products.v1.Partners'),
+    portalsSince,
+  )
 }
 
 /** One for each group. */

@@ -41,6 +41,7 @@ import { orderQueries } from './orders/queries.ts'
 import { pictureBackupCalls } from './pictures/backup-calls.ts'
 import { bucketCalls } from './pictures/bucket-calls.ts'
 import { pictureCalls } from './pictures/calls.ts'
+import { assignCalls } from './portals/assign.ts'
 import { bookmarkCalls } from './portals/bookmarks.ts'
 import { clientCalls } from './portals/clients.ts'
 import { orderCalls as portalOrderCalls } from './portals/orders.ts'
@@ -149,6 +150,7 @@ export const productsCalls = {
 
 /** portals/partners.proto. Its callers have a client for each group. */
 export const portalCalls = {
+  ...assignCalls,
   ...clientCalls,
   ...productCalls,
   ...portalOrderCalls,

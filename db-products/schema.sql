@@ -294,7 +294,8 @@ CREATE TABLE IF NOT EXISTS state.bought (
   PRIMARY KEY (buyer_id, serial)
 );
 
--- The clients of businesses. fields: a JSON object.
+-- The clients of businesses. fields: a JSON object. Here and in orders, ids begin with the name of
+-- their business, unless they are shared (common/businesses.ts).
 CREATE TABLE IF NOT EXISTS state.clients (
   id     text COLLATE "C" PRIMARY KEY,
   fields text COLLATE "C" NOT NULL

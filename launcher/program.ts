@@ -25,6 +25,7 @@ import { addStatusCommand } from '../operations/cluster/status/command-line.ts'
 import { addBackupKeyCommand } from '../operations/backup/automatic/command-line.ts'
 import { addAuditCommand } from '../operations/audit/command-line.ts'
 import { addAfterRestoreCommand, addBackupCommands } from '../operations/cli/backups.ts'
+import { addBusinessCommands } from '../operations/cli/businesses/command-line.ts'
 import { addConsortiumCommands } from '../operations/cli/consortium/command-line.ts'
 import { addFeedCommand } from '../operations/cli/feed/command-line.ts'
 import { addModerationCommands } from '../operations/cli/moderation/command-line.ts'
@@ -59,6 +60,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addModerationCommands,
     addPurchaseCommands,
     addSettingsCommands,
+    addBusinessCommands,
     addConsortiumCommands,
     addRecordCommands,
   ],

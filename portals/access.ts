@@ -9,8 +9,8 @@ import { KEY_METADATA } from './protos.ts'
 /** `address`: the caller's IP address. */
 export type Caller = { readonly address: string; readonly key: string | undefined }
 
-/** Throws UNAUTHENTICATED. */
-export type Admit = (caller: Caller) => void
+/** Returns the name of the caller's business, or '' if it has none. Throws UNAUTHENTICATED. */
+export type Admit = (caller: Caller) => string
 
 type KeyKind = 'portalKeys' | 'feedKeys'
 
@@ -22,10 +22,12 @@ export function admitting(config: Pick<PortalsConfig, KeyKind>, wanted: KeyKind)
   const keys = config[wanted]
   const hasNoKeys = config.portalKeys.length + config.feedKeys.length === 0
   return ({ address, key }) => {
-    if (hasNoKeys && isLoopback(address.replace(/^::ffff:/, ''))) return
+    if (hasNoKeys && isLoopback(address.replace(/^::ffff:/, ''))) return ''
     if (keys.length === 0) throw refusal('This needs a key, and the operator has set none for it')
     if (key === undefined) throw refusal(`This portal needs a key (metadata ${KEY_METADATA})`)
-    if (!keys.some((known) => equalSecrets(key, known))) throw refusal('This key is not valid')
+    const found = keys.find((known) => equalSecrets(key, known.key))
+    if (found === undefined) throw refusal('This key is not valid')
+    return found.business
   }
 }
 

@@ -27,6 +27,8 @@ import { DECIMALS_METADATA, IDEMPOTENCY_METADATA } from './protos.ts'
 type Call = Pick<ServerUnaryCall<unknown, unknown>, 'metadata' | 'getPeer' | 'getPath' | 'request'>
 
 export type CallOptions = { readonly deadline: RequestDeadline }
+/** `business`: the name of the caller's key, or empty. It comes from the key alone. */
+type OfBusiness<Request> = Request & { readonly business: string }
 export type WriteContext = ReturnType<typeof contextOf>
 
 export type StreamOptions = {
@@ -68,10 +70,16 @@ export class Calls {
 
   write<Request>(
     admit: Admit,
-    work: (request: Request, context: WriteContext, options: CallOptions) => Promise<unknown>,
+    work: (
+      request: OfBusiness<Request>,
+      context: WriteContext,
+      options: CallOptions,
+    ) => Promise<unknown>,
   ): handleUnaryCall<Request, Reply> {
     return (call, answer) =>
-      void this.#run(admit, call, (options) => work(call.request, contextOf(call), options())).then(
+      void this.#run(admit, call, (options, business) =>
+        work({ ...call.request, business }, contextOf(call), options()),
+      ).then(
         () => answer(null, { error: 0 }),
         (error: AppError) => {
           const reply = { error: replyCode(error), description: error.message }
@@ -82,10 +90,12 @@ export class Calls {
 
   read<Request, Found>(
     admit: Admit,
-    work: (request: Request, options: CallOptions) => Promise<Found>,
+    work: (request: OfBusiness<Request>, options: CallOptions) => Promise<Found>,
   ): handleUnaryCall<Request, Found> {
     return (call, answer) =>
-      void this.#run(admit, call, (options) => work(call.request, options())).then(
+      void this.#run(admit, call, (options, business) =>
+        work({ ...call.request, business }, options()),
+      ).then(
         (found) => answer(null, found, this.#trailer.clone()),
         (error: AppError) => answer(statusOf(error)),
       )
@@ -94,11 +104,11 @@ export class Calls {
   /** Takes the next message from `work` only when the caller has room for it. */
   stream<Request, Message>(
     admit: Admit,
-    work: (request: Request, options: StreamOptions) => AsyncIterable<Message>,
+    work: (request: OfBusiness<Request>, options: StreamOptions) => AsyncIterable<Message>,
   ): handleServerStreamingCall<Request, Message> {
     return (call) =>
-      void this.#run(admit, call, (options) =>
-        this.#send(call, (signal) => work(call.request, { options, signal })),
+      void this.#run(admit, call, (options, business) =>
+        this.#send(call, (signal) => work({ ...call.request, business }, { options, signal })),
       ).then(
         () => call.end(this.#trailer.clone()),
         (error: AppError) => call.emit('error', statusOf(error)),
@@ -131,14 +141,19 @@ export class Calls {
   }
 
   /** Rejects only with an AppError whose message a business may read. */
-  async #run<T>(admit: Admit, call: Call, work: (options: () => CallOptions) => Promise<T>) {
+  async #run<T>(
+    admit: Admit,
+    call: Call,
+    work: (options: () => CallOptions, business: string) => Promise<T>,
+  ) {
     const method = methodOf(call)
     const requestId = requestIdIn(call.metadata)
     try {
-      admit(callerOf(call))
-      const result = await work(() => ({
+      const business = admit(callerOf(call))
+      const options = (): CallOptions => ({
         deadline: unlessOutage({ atUnixMs: Date.now() + timeoutMs, requestId }),
-      }))
+      })
+      const result = await work(options, business)
       this.#answered.inc({ method, code: 'OK' })
       return result
     } catch (thrown) {

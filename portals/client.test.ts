@@ -38,7 +38,7 @@ it('gives up at an outage, whatever the description says', async () => {
   const calls = new Calls(createRequestLog(silent), metrics, new AbortController().signal, 2)
   const outage = new AppError('UNAVAILABLE', { details: { outage: true } })
   const write = calls.write(
-    () => undefined,
+    () => '',
     () => Promise.reject(outage),
   )
   await expectOutageAtOnce((call, answer) =>

@@ -1,4 +1,5 @@
 /** The variables of the portals. */
+import { businessPattern, businessRule } from '../common/businesses.ts'
 import type { HostPort } from '../common/host-port.ts'
 import { customersGroupConfig } from '../db-customers/config.ts'
 import { productsGroupConfig } from '../db-products/config.ts'
@@ -9,6 +10,9 @@ import { defaultSettings } from '../roles/config.ts'
 
 export type PortalKind = 'admin' | 'order'
 export type PortalsConfig = ProcessConfig & ReturnType<typeof portalsConfig>
+
+/** `business` is empty if the key has no name. Such a key sees only the shared rows. */
+export type PortalKey = { readonly business: string; readonly key: string }
 
 /** A request is signed with each of the secrets, so that one can be replaced without a gap. */
 export type WebhookEndpoint = { readonly url: string; readonly secrets: readonly string[] }
@@ -22,9 +26,9 @@ export function portalsConfig(read: ConfigReader) {
     ...defaultSettings(read),
     portals: { admin: portals(read, 'admin'), order: portals(read, 'order') },
     /** For the portals and their brokers. */
-    portalKeys: keys(read, 'PORTAL_KEYS'),
+    portalKeys: portalKeys(read),
     /** For the stream of all changes. */
-    feedKeys: keys(read, 'FEED_KEYS'),
+    feedKeys: feedKeys(read),
     /** A broker of the operator's own. */
     mqttUrl: read.url('MQTT_URL', ['mqtt', 'mqtts', 'ws', 'wss']),
     webhooks: webhooks(read),
@@ -57,11 +61,37 @@ function listOf(read: ConfigReader, variable: string): string[] {
   return read.optional(variable) === undefined ? [] : [...new Set(read.list(variable, ''))]
 }
 
-function keys(read: ConfigReader, variable: string): string[] {
-  const given = listOf(read, variable)
-  if (given.every((key) => /^[\x21-\x7e]{16,}$/.test(key))) return given
-  read.refuse(variable, 'key,key,… each of at least 16 visible ASCII characters', '***')
+const isKey = ({ key }: PortalKey): boolean => /^[\x21-\x7e]{16,}$/.test(key)
+const keyRule = 'key,key,… each of at least 16 visible ASCII characters'
+
+function feedKeys(read: ConfigReader): PortalKey[] {
+  const given = listOf(read, 'FEED_KEYS').map((key) => ({ business: '', key }))
+  if (given.every(isKey)) return given
+  read.refuse('FEED_KEYS', keyRule, '***')
   return []
+}
+
+/** An entry is `NAME KEY` or `KEY`. A space separates them, because no key can contain one. */
+function portalKeys(read: ConfigReader): PortalKey[] {
+  const given = listOf(read, 'PORTAL_KEYS').map((entry) => {
+    const [, business = '', key = entry] = /^(\S+)\s+(.*)$/.exec(entry) ?? []
+    return { business, key }
+  })
+  const expected = lackOf(given)
+  if (expected === undefined) return given
+  read.refuse('PORTAL_KEYS', expected, '***')
+  return []
+}
+
+function lackOf(keys: readonly PortalKey[]): string | undefined {
+  if (!keys.every(isKey)) return `${keyRule}, and each perhaps after a name and a space`
+  if (keys.every(({ business }) => business === '')) return undefined
+  // A key without a name would go on making rows that all businesses see (decision 0091).
+  if (!keys.every(({ business }) => businessPattern.test(business))) {
+    return `a name before every key or before none. A name is ${businessRule}`
+  }
+  const isDistinct = new Set(keys.map(({ key }) => key)).size === keys.length
+  return isDistinct ? undefined : 'a different key for each name'
 }
 
 /** WEBHOOK_SECRET has one entry for all URLs, or one for each. An entry may be several secrets. */

@@ -35,9 +35,9 @@ export type PortalOptions = Currency & {
 export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
   const { group, groups, calls, admit, currency, currencyDecimals, settings } = portal
   const putClient = (isNew: boolean) =>
-    calls.write(admit, ({ CID, data }: Client__Output, context, options) => {
+    calls.write<Client__Output>(admit, ({ CID, data, business }, context, options) => {
       const client = { id: checked('CID', CID), ...documents.readClient(data) }
-      return group.putClient({ ...client, isNew, context }, options)
+      return group.putClient({ ...client, business, isNew, context }, options)
     })
   const putProduct = (isNew: boolean) =>
     calls.write(admit, async ({ PID, data }: Product__Output, context, options) => {
@@ -52,11 +52,11 @@ export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
   return {
     CreateClient: putClient(true),
     UpdateClient: putClient(false),
-    DeleteClient: calls.write(admit, ({ ID: id }, context, options) =>
-      group.deleteClient({ id, context }, options),
+    DeleteClient: calls.write(admit, ({ ID: id, business }, context, options) =>
+      group.deleteClient({ id, business, context }, options),
     ),
-    RetrieveClient: calls.read(admit, async ({ ID: id }, options) => {
-      const [json] = (await group.getClient({ id }, options)).json
+    RetrieveClient: calls.read(admit, async ({ ID: id, business }, options) => {
+      const [json] = (await group.getClient({ id, business }, options)).json
       if (json === undefined) return { CID: '0', data: '' }
       return { CID: id, data: JSON.stringify(documents.clientDocument(JSON.parse(json))) }
     }),
@@ -82,25 +82,26 @@ export function orderHandlers(portal: PortalOptions): OrderPortalHandlers {
   const { group, orders, calls, admit, currencyDecimals } = portal
   const messageOf = (order: ShownOrder): Order => orderMessage(order, currencyDecimals)
   const putOrder = (isNew: boolean) =>
-    calls.write(admit, ({ OID, CID, data }: Order__Output, context, options) => {
+    calls.write<Order__Output>(admit, ({ OID, CID, data, business }, context, options) => {
       const clientId = isNew || CID !== '' ? checked('CID', CID) : ''
       const order = { id: checked('OID', OID), clientId, ...documents.readOrder(data) }
-      return orders.put({ ...order, isNew, context }, options)
+      return orders.put({ ...order, business, isNew, context }, options)
     })
   return {
     CreateOrder: putOrder(true),
     UpdateOrder: putOrder(false),
-    DeleteOrder: calls.write(admit, ({ ID: id }, context, options) =>
-      orders.delete({ id, context }, options),
+    DeleteOrder: calls.write(admit, ({ ID: id, business }, context, options) =>
+      orders.delete({ id, business, context }, options),
     ),
-    RetrieveOrder: calls.read(admit, async ({ ID: id }, options) => {
-      const [json] = (await group.getOrder({ id }, options)).json
+    RetrieveOrder: calls.read(admit, async ({ ID: id, business }, options) => {
+      const [json] = (await group.getOrder({ id, business }, options)).json
       return json === undefined ? { OID: '0', CID: '0', data: '' } : messageOf(JSON.parse(json))
     }),
-    RetrieveClientOrders: calls.stream(admit, async function* ({ ID: clientId }, { options }) {
+    RetrieveClientOrders: calls.stream(admit, async function* (request, { options }) {
+      const { ID: clientId, business } = request
       if (portalIdProblem(clientId) !== undefined) return
       const read = async (afterId: string): Promise<ShownOrder[]> => {
-        const { json } = await group.listOrders({ clientId, afterId }, options())
+        const { json } = await group.listOrders({ clientId, afterId, business }, options())
         return json.map((text) => JSON.parse(text))
       }
       for await (const page of pagesFrom('', read, (orders) => orders.at(-1)?.id))

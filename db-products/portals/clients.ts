@@ -3,12 +3,13 @@
  * command can both see that a client exists and hold the units of its order.
  */
 import { z } from 'zod'
+import { keyOfId } from '../../common/businesses.ts'
 import { refuse, succeed } from '../../common/errors.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
 import { showClient } from './feed.ts'
-import { chosenId, putFields } from './fields.ts'
-import { clientNotFound, queryById } from './find.ts'
+import { business, chosenId, putFields } from './fields.ts'
+import { clientNotFound, findVisible, queryById } from './find.ts'
 import { clients } from './tables.ts'
 
 export const clientCalls = {
@@ -16,14 +17,15 @@ export const clientCalls = {
     since: 5,
     callers: ['partners'],
     refusals: ['ID_TAKEN', 'CLIENT_NOT_FOUND'],
-    shape: putFields,
-    async apply({ id, isNew, fields }, tables) {
-      const exists = (await tables.get(clients, { id })) !== undefined
-      if (isNew && exists) return refuse('ID_TAKEN', { message: `The client ${id} exists already` })
-      if (!isNew && !exists) return clientNotFound(id)
+    shape: putFields.extend({ business }),
+    async apply(command, tables) {
+      const { id, isNew, fields } = command
+      const found = await findVisible(clients, command, tables)
+      if (isNew && found) return refuse('ID_TAKEN', { message: `The client ${id} exists already` })
+      if (!isNew && !found) return clientNotFound(id)
       // A restore treats a group without counters as empty. It must not overwrite clients.
       if (isNew) await nextNumber('client', tables)
-      tables.put(clients, { id, fields })
+      tables.put(clients, { id: found?.id ?? keyOfId(command), fields })
       return succeed({})
     },
     reply: () => ({}),
@@ -34,14 +36,15 @@ export const clientCalls = {
     since: 5,
     callers: ['partners'],
     refusals: ['CLIENT_NOT_FOUND'],
-    shape: z.object({ id: chosenId }),
-    async apply({ id }, tables) {
-      if ((await tables.get(clients, { id })) === undefined) return clientNotFound(id)
-      tables.remove(clients, { id })
+    shape: z.object({ id: chosenId, business }),
+    async apply(command, tables) {
+      const found = await findVisible(clients, command, tables)
+      if (found === undefined) return clientNotFound(command.id)
+      tables.remove(clients, found)
       return succeed({})
     },
     reply: () => ({}),
   }),
 
-  getClient: queryById((id, rows) => rows.get(clients, { id }), showClient),
+  getClient: queryById((wanted, rows) => findVisible(clients, wanted, rows), showClient),
 }

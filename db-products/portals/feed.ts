@@ -1,4 +1,5 @@
 /** Clients and their orders as the feed shows them. */
+import { idOfKey } from '../../common/businesses.ts'
 import { itemId } from '../../common/ids.ts'
 import { fieldsIn } from '../items/feed.ts'
 import { type ClientRow, type OrderRow, totalOfOrder } from './tables.ts'
@@ -7,13 +8,13 @@ export type ShownClient = ReturnType<typeof showClient>
 export type ShownOrder = ReturnType<typeof showOrder>
 
 export function showClient({ id, fields }: ClientRow) {
-  return { id, fields: fieldsIn(fields) }
+  return { ...idOfKey(id), fields: fieldsIn(fields) }
 }
 
 export function showOrder(order: OrderRow, currency: string) {
   return {
-    id: order.id,
-    clientId: order.client_id,
+    ...idOfKey(order.id),
+    clientId: idOfKey(order.client_id).id,
     state: order.state,
     purchaseId: order.purchase_id,
     lines: order.lines.map(({ productId, category, serial, name, quantity, price }) => ({

@@ -1,17 +1,27 @@
 /** Fields that the calls of the portals share. */
 import { z } from 'zod'
+import { businessPattern, businessRule, idOfKey } from '../../common/businesses.ts'
 import { portalIdProblem } from '../../common/ids.ts'
 import { jsonIn } from '../../common/json.ts'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import { SLOTS } from '../../common/product-groups.ts'
 import { isPlainText } from '../../common/unicode.ts'
-import { integer } from '../../replication/replica/requests.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { category, lineQuantity } from '../fields.ts'
 
 /** Of a client, a product or an order. The business chooses it. */
 export const chosenId = z.string().refine((id) => portalIdProblem(id) === undefined, {
   error: ({ input }) => portalIdProblem(String(input)),
 })
+
+export const businessName = z.string().regex(businessPattern, `must be ${businessRule}`)
+
+/** Undefined for a key without a name, and in all commands before data version 30. */
+export const business = unlessEmpty(businessName)
+
+export const rowKey = z
+  .string()
+  .refine((key) => z.object({ business, id: chosenId }).safeParse(idOfKey(key)).success)
 
 const FIELDS_LENGTH_MAX = 4_096
 

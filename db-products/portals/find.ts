@@ -1,13 +1,29 @@
 /** Finds what businesses name by their ids, for commands and for queries. */
 import { z } from 'zod'
+import { type BusinessId, keysVisibleAs } from '../../common/businesses.ts'
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { HOUSE_SELLER, ITEM_PREFIX, parseItemId, portalIdProblem } from '../../common/ids.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import type { Table } from '../../platform/postgres/tables/tables.ts'
 import type { Estimate } from '../../replication/replica/costly-writes.ts'
 import { query, type Rows, rowsIn } from '../declare.ts'
 import { findBySku, findItem } from '../items/rows.ts'
 import { type ItemRow, skus } from '../items/tables.ts'
 import { estimateItems } from '../items/weights.ts'
+import { business } from './fields.ts'
+
+/** The client or order that a business means. To it, those of other businesses do not exist. */
+export async function findVisible<Row extends { readonly id: string }>(
+  table: Table<Row, 'id'>,
+  wanted: BusinessId,
+  rows: Rows,
+): Promise<Row | undefined> {
+  for (const id of keysVisibleAs(wanted)) {
+    const row = await rows.get(table, { id } as Pick<Row, 'id'>)
+    if (row !== undefined) return row
+  }
+  return undefined
+}
 
 export const skuOf = (productId: string) => ({ seller_id: HOUSE_SELLER, sku: productId })
 
@@ -44,14 +60,16 @@ export function clientNotFound(id: string): Outcome<never> {
 
 /** A query for one row. It replies with the JSON of the feed. New calls use typed messages. */
 export function queryById<Row>(
-  find: (id: string, rows: Rows) => Promise<Row | undefined>,
+  find: (wanted: BusinessId, rows: Rows) => Promise<Row | undefined>,
   show: (row: Row, currency: string) => object | undefined,
 ) {
   return query({
     callers: ['partners'],
-    shape: z.object({ id: z.string() }),
-    async answer({ id }, source, { currency }) {
-      const row = portalIdProblem(id) === undefined ? await find(id, rowsIn(source)) : undefined
+    shape: z.object({ id: z.string(), business }),
+    async answer(wanted, source, { currency }) {
+      // An id with a tab would be the key of another business's row.
+      const isValid = portalIdProblem(wanted.id) === undefined
+      const row = isValid ? await find(wanted, rowsIn(source)) : undefined
       const shown = row && show(row, currency)
       return { json: shown ? [JSON.stringify(shown)] : [] }
     },

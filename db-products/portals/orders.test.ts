@@ -3,12 +3,15 @@
  */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { pathFor } from '../../platform/rpc/since.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
-import { apply } from '../calls.fixture.ts'
+import { portalsGroupDefinition } from '../api.ts'
+import { apply, parse } from '../calls.fixture.ts'
 import type { ProductsCommand } from '../calls.ts'
 import { items } from '../items/tables.ts'
 import { reservations } from '../reservations/tables.ts'
 import { sales } from '../sales/tables.ts'
+import { clientCalls } from './clients.ts'
 import { putFields } from './fields.ts'
 import { orders } from './tables.ts'
 
@@ -92,6 +95,20 @@ test.each([
   ['nested deeply', `{"a":${'['.repeat(2_000)}${']'.repeat(2_000)}}`],
 ])('fields that are %s never reach the log, where they could stop every replica', (_, fields) => {
   expect(putFields.safeParse({ id: 'c', isNew: true, fields }).success).toBe(false)
+})
+
+test('only the writes of a named key wait for the upgrade', () => {
+  const { PutClient, DeleteClient, PutOrder, DeleteOrder, PutOrderInSteps } =
+    portalsGroupDefinition()
+  const versionsFor = (business: string) =>
+    [
+      ...[PutClient, DeleteClient, PutOrder, DeleteOrder].map((one) => pathFor(one, { business })),
+      pathFor(PutOrderInSteps, { order: { business } }),
+    ].map((path) => path.split('@')[1])
+  expect(versionsFor('acme')).toEqual(Array(5).fill('30'))
+  expect(versionsFor('')).toEqual(Array(5).fill(undefined))
+  const logged = JSON.stringify(parse(clientCalls.deleteClient, { id: 'c', business: '' }))
+  expect(logged).toBe('{"type":"deleteClient","id":"c"}')
 })
 
 test('a bookmark has one holder at a time, and keeps its cursor for the next', async () => {

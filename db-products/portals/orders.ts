@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
+import { idOfKey, keyOfId, keysVisibleAs } from '../../common/businesses.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { groupOfNumber, groupOfProduct, SLOTS } from '../../common/product-groups.ts'
 import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
@@ -19,25 +20,34 @@ import { confirm, hold, release } from '../reservations/holds.ts'
 import type { ReservationLine } from '../reservations/tables.ts'
 import { showOrder } from './feed.ts'
 import * as field from './fields.ts'
-import { clientNotFound, estimateProducts, queryById, skuOf } from './find.ts'
+import { clientNotFound, estimateProducts, findVisible, queryById, skuOf } from './find.ts'
 import { addedUp, changedLines } from './lines.ts'
 import { isElsewhere, orderReply, type OrderResult, revise } from './revisions.ts'
 import { clients, type OrderLine, orderRevisions, type OrderRow, orders } from './tables.ts'
 
-/** An order has up to 100 lines, and a gRPC message at most 4 MiB. */
-const ordersSql = 'SELECT * FROM state.orders WHERE client_id = $1 AND id > $2 ORDER BY id LIMIT 25'
+/**
+ * The shared orders of the client $1 after the id $2, merged with those whose keys have the prefix
+ * $3. An order has up to 100 lines, and a gRPC message at most 4 MiB.
+ */
+const ordersSql = `
+  (SELECT *, id AS place FROM state.orders WHERE client_id = $1 AND id > $2 ORDER BY id LIMIT 25)
+  UNION ALL
+  (SELECT *, substr(id, length($3) + 1) FROM state.orders
+   WHERE $3 <> '' AND client_id = $3 || $1 AND id > $3 || $2 ORDER BY id LIMIT 25)
+  ORDER BY place LIMIT 25`
 
 const givenOrder = field.putFields.extend({
   fields: field.freeFields.optional(),
   clientId: z.union([z.literal(''), field.chosenId]),
   lines: field.orderedUnits,
   deliver: z.boolean(),
+  business: field.business,
 })
 
 type PutOrder = z.output<typeof givenOrder>
 
-const costlyFor = ({ lines, clientId }: PutOrder): string | undefined =>
-  areManyLines(lines) ? `client ${clientId}` : undefined
+const costlyFor = ({ lines, business, clientId }: PutOrder): string | undefined =>
+  areManyLines(lines) ? `client ${keyOfId({ business, id: clientId })}` : undefined
 
 const givenStep = z.object({
   order: givenOrder,
@@ -73,9 +83,9 @@ export const orderCalls = {
     shape: givenOrder,
     costlyFor,
     weigh: ({ lines }, source) => estimateProducts(lines, source),
-    prefetch({ id, clientId, lines }, keys) {
-      keys.add(orders, { id })
-      keys.add(clients, { id: clientId })
+    prefetch({ business, id, clientId, lines }, keys) {
+      for (const key of keysVisibleAs({ business, id })) keys.add(orders, { id: key })
+      for (const key of keysVisibleAs({ business, id: clientId })) keys.add(clients, { id: key })
       keys.add(skus, ...lines.map(({ productId }) => skuOf(productId)))
     },
     async apply(command, tables, groupTimeMs): Promise<Outcome<OrderResult>> {
@@ -103,13 +113,13 @@ export const orderCalls = {
     since: 5,
     callers: ['partners'],
     refusals: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION'],
-    shape: z.object({ id: field.chosenId }),
-    async apply({ id }, tables, groupTimeMs) {
-      const order = await findOpenOrder({ id, clientId: '' }, tables)
+    shape: z.object({ id: field.chosenId, business: field.business }),
+    async apply(command, tables, groupTimeMs) {
+      const order = await findOpenOrder({ ...command, clientId: '' }, tables)
       if (!order.ok) return order
       const released = await release({ purchaseId: order.value.purchase_id }, tables, groupTimeMs)
       assert(released.ok, 'the reservation of an open order is held')
-      tables.remove(orders, { id })
+      tables.remove(orders, order.value)
       const groups = groupsOf(order.value.lines)
       return succeed<OrderResult>(
         groups.length > 0 ? await revise(order.value, { groups }, tables, groupTimeMs) : {},
@@ -118,13 +128,14 @@ export const orderCalls = {
     reply: orderReply,
   }),
 
-  getOrder: queryById((id, rows) => rows.get(orders, { id }), showOrder),
+  getOrder: queryById((wanted, rows) => findVisible(orders, wanted, rows), showOrder),
 
   listOrders: query({
     callers: ['partners'],
-    shape: z.object({ clientId: field.chosenId, afterId: field.label }),
-    async answer({ clientId, afterId }, { pool }, { currency }) {
-      const found = await selectRows<OrderRow>(pool, 'orders', ordersSql, [clientId, afterId])
+    shape: z.object({ clientId: field.chosenId, afterId: field.label, business: field.business }),
+    async answer({ clientId, afterId, business }, { pool }, { currency }) {
+      const values = [clientId, afterId, keyOfId({ business, id: '' })]
+      const found = await selectRows<OrderRow>(pool, 'orders', ordersSql, values)
       return { json: found.map((order) => JSON.stringify(showOrder(order, currency))) }
     },
   }),
@@ -136,7 +147,8 @@ async function takeStep(
   groupTimeMs: number,
 ): Promise<Outcome<OrderResult>> {
   const attempt = held && (await tables.get(orderRevisions, { purchase_id: held.purchaseId }))
-  const isLatest = attempt?.number === held?.revision && attempt?.order_id === command.id
+  const isLatest =
+    attempt && attempt.number === held.revision && keysVisibleAs(command).includes(attempt.order_id)
   const found = await orderToChange(command, isLatest ? attempt.purchase_id : undefined, tables)
   if (!found.ok) return found
   const order = found.value
@@ -213,31 +225,33 @@ async function orderToChange(
   const isAsBefore = ({ productId, quantity }: field.OrderedUnits): boolean =>
     lines.some((line) => line.productId === productId && line.quantity === quantity)
   const isOnlyDelivery = !isNew && deliver && addedUp(command.lines).every(isAsBefore)
-  if (isOnlyDelivery || (await tables.get(clients, { id: client_id })) !== undefined) return found
-  return clientNotFound(client_id)
+  const client = { business: command.business, id: idOfKey(client_id).id }
+  if (isOnlyDelivery || (await findVisible(clients, client, tables)) !== undefined) return found
+  return clientNotFound(client.id)
 }
 
 async function newOrder(
-  { id, clientId }: PutOrder,
+  { business, id, clientId }: PutOrder,
   purchaseId: string | undefined,
   tables: TableSession,
 ): Promise<Outcome<OrderRow>> {
-  if ((await tables.get(orders, { id })) !== undefined) {
+  if ((await findVisible(orders, { business, id }, tables)) !== undefined) {
     return refuse('ID_TAKEN', { message: `The order ${id} exists already` })
   }
   // No purchase has a colon in its id, so no buyer server can settle this reservation.
   const purchase_id = purchaseId ?? `order:${await nextNumber('order', tables)}`
-  return succeed({ id, client_id: clientId, state: 'open', purchase_id, lines: [], fields: '{}' })
+  const keys = { id: keyOfId({ business, id }), client_id: keyOfId({ business, id: clientId }) }
+  return succeed({ ...keys, state: 'open', purchase_id, lines: [], fields: '{}' })
 }
 
 /** An empty `clientId` means any client. */
 async function findOpenOrder(
-  { id, clientId }: Pick<PutOrder, 'id' | 'clientId'>,
+  { business, id, clientId }: Pick<PutOrder, 'business' | 'id' | 'clientId'>,
   tables: TableSession,
 ): Promise<Outcome<OrderRow>> {
-  const order = await tables.get(orders, { id })
+  const order = await findVisible(orders, { business, id }, tables)
   if (order === undefined) return refuse('ORDER_NOT_FOUND', { message: `There is no order ${id}` })
-  if (clientId !== '' && clientId !== order.client_id) {
+  if (clientId !== '' && clientId !== idOfKey(order.client_id).id) {
     return refuse('ORDER_NOT_FOUND', { message: `The client ${clientId} has no order ${id}` })
   }
   if (order.state === 'open') return succeed(order)

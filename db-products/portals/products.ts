@@ -65,7 +65,7 @@ export const productCalls = {
   }),
 
   /** It does not find a hidden one. */
-  getProduct: queryById(async (id, rows) => {
+  getProduct: queryById(async ({ id }, rows) => {
     const due = await markingsIn(rows)
     const item = await findProduct(id, rows)
     return item && asMarked(item, due).hidden === null ? item : undefined

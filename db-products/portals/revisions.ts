@@ -17,12 +17,12 @@ import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { command, query } from '../declare.ts'
 import type { ReservationLine } from '../reservations/tables.ts'
 import {
-  chosenId,
   label,
   type OrderedUnits,
   otherGroups,
   positive,
   reservationOfOrder,
+  rowKey,
 } from './fields.ts'
 import type { Done__Output, Revision__Output } from './gen/index.ts'
 import { type OrderRow, orderRevisions, orders, type RevisionRow } from './tables.ts'
@@ -77,7 +77,7 @@ export const revisionCalls = {
     callers: [],
     shape: z.object({
       purchaseId: reservationOfOrder,
-      orderId: z.union([z.literal(''), chosenId]),
+      orderId: z.union([z.literal(''), rowKey]),
       groups: otherGroups,
     }),
     async apply({ purchaseId: purchase_id, orderId: id, groups }, tables, groupTimeMs) {

@@ -2,7 +2,7 @@
 import { defineTable, jsonb, type RowOf, text } from '../../platform/postgres/tables/tables.ts'
 import type { ReservationLine } from '../reservations/tables.ts'
 
-/** `fields`: a JSON object, as text. */
+/** `id`: a key as in common/businesses.ts. `fields`: a JSON object, as text. */
 export const clients = defineTable({
   name: 'state.clients',
   key: ['id'],
@@ -22,7 +22,9 @@ export const orders = defineTable({
   name: 'state.orders',
   key: ['id'],
   columns: {
+    /** A key as in common/businesses.ts. */
     id: 'text',
+    /** It has the business of the order, even if the client is shared. */
     client_id: 'text',
     /** A cancelled order has no row. */
     state: text<'open' | 'delivered'>(),

@@ -50,5 +50,5 @@ it('refuses a variable that is gone, but reads it in the file that a machine run
   expect(() => made(`PARTNER_KEYS=${key}`)).toThrow(
     'hosts, line 1: PARTNER_KEYS is now called PORTAL_KEYS. Rename it.',
   )
-  expect(configOf({ PARTNER_KEYS: key }, secret).portalKeys).toEqual([key])
+  expect(configOf({ PARTNER_KEYS: key }, secret).portalKeys).toEqual([{ business: '', key }])
 })

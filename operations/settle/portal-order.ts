@@ -1,4 +1,5 @@
 /** Settles an order at a portal whose products groups were restored from different moments. */
+import { idOfKey } from '../../common/businesses.ts'
 import type { PortalOrders } from '../../db-products/api.ts'
 import type { PurchaseBooks } from '../audit/checks/books.ts'
 import { newWrite, withDeadline } from '../cluster/office/calls.ts'
@@ -13,12 +14,13 @@ export async function* settlePortalOrder(
 ): Settling {
   if (others.length === 0) return
   const order = first?.order ?? null
+  const { business = '', id } = idOfKey(order?.id ?? '')
   const hasEnded = (state: string) => others.some(({ reservation }) => reservation?.state === state)
   if (order?.state === 'open' && hasEnded('confirmed')) {
-    await orders.put({ id: order.id, deliver: true, context: newWrite() }, withDeadline())
+    await orders.put({ business, id, deliver: true, context: newWrite() }, withDeadline())
     yield `delivered the order ${order.id} again`
   } else if (order?.state === 'open' && hasEnded('released')) {
-    await orders.delete({ id: order.id, context: newWrite() }, withDeadline())
+    await orders.delete({ business, id, context: newWrite() }, withDeadline())
     yield `cancelled the order ${order.id} again`
   }
   const groups = others.map((_, place) => place + 2)

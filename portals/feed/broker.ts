@@ -60,10 +60,10 @@ async function createBroker(options: BrokerOptions, newcomers: Newcomers): Promi
 
   const admit = async (client: Client, key: string | undefined): Promise<void> => {
     const socket = client.conn as Socket
-    options.admit({ address: socket.remoteAddress ?? '', key })
+    const business = options.admit({ address: socket.remoteAddress ?? '', key })
     if (!client.clean && !client.id.startsWith(idPrefix)) throw new AppError('INVALID_ARGUMENT')
     const isFull = (): boolean => broker.connectedClients >= subscribersMax
-    const subscriber = isFull() ? undefined : await Subscriber.open(client, options)
+    const subscriber = isFull() ? undefined : await Subscriber.open(client, business, options)
     if (subscriber === undefined || isFull()) throw new AppError('OVERLOADED')
     newcomers.forget(socket)
     subscribers.set(client, subscriber)

@@ -98,7 +98,10 @@ async function publish(client: MqttClient, heard: Heard, outlet: OutletContext):
     try {
       const options = { cursor, hidden, withState, signal, onProblem }
       for await (const step of followTopics(feeds, topics, options)) {
-        const sent = step.messages.map(({ topic, payload }) => send(topic, payload))
+        // With a topic for each business, the broker's access rules can keep them apart.
+        const sent = step.messages.map(({ topic, payload, business }) =>
+          send(business === undefined ? topic : `${topic}/${business}`, payload),
+        )
         await unlessAborted(Promise.all(sent), signal)
         hidden = step.hidden
         const data: Stored = { cursor: step.cursor, request, hidden }

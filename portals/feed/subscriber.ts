@@ -29,6 +29,8 @@ export type SubscriberOptions = {
 
 type QoS = 0 | 1
 type Session = {
+  /** Whose rows it has got. Missing for a key without a name. */
+  readonly business?: string | undefined
   /** By filter. */
   readonly qos: Record<string, QoS>
   readonly cursors: Partial<Record<Topic, string>>
@@ -60,7 +62,7 @@ export class Subscriber {
   readonly #options: SubscriberOptions
   readonly #holder = randomUUID()
   readonly #wantsSession: boolean
-  #session: Session = { qos: {}, cursors: {} }
+  #session: Session
   readonly #following = new Map<Topic, AbortController>()
   /** Messages with QoS 1. A client acknowledges them in the order in which it gets them. */
   #sent = 0
@@ -71,7 +73,8 @@ export class Subscriber {
   #stored = { json: '', atMs: -Infinity }
   #storing: Promise<void> = Promise.resolve()
 
-  private constructor(client: Client, options: SubscriberOptions) {
+  private constructor(client: Client, business: string, options: SubscriberOptions) {
+    this.#session = { business: business || undefined, qos: {}, cursors: {} }
     this.#client = client
     this.#options = options
     this.#wantsSession = !client.clean
@@ -83,8 +86,12 @@ export class Subscriber {
   }
 
   /** Loads the client's session, or deletes it if the client wants a clean one. */
-  static async open(client: Client, options: SubscriberOptions): Promise<Subscriber> {
-    const subscriber = new Subscriber(client, options)
+  static async open(
+    client: Client,
+    business: string,
+    options: SubscriberOptions,
+  ): Promise<Subscriber> {
+    const subscriber = new Subscriber(client, business, options)
     if (client.clean) {
       const [json] = (await options.group.getBookmarks({ names: [client.id] }, withDeadline()))
         .cursors
@@ -93,7 +100,9 @@ export class Subscriber {
     }
     const { cursor: json } = await subscriber.#put({ takesOver: true })
     subscriber.#stored.json = json
-    if (json !== '') subscriber.#session = JSON.parse(json)
+    const stored: Session | undefined = json === '' ? undefined : JSON.parse(json)
+    // If its key has got another name, the client's copy has the wrong rows.
+    if (stored && stored.business === subscriber.#session.business) subscriber.#session = stored
     return subscriber
   }
 
@@ -175,7 +184,8 @@ export class Subscriber {
   }
 
   /** Resolves when the connection has room for more. */
-  #publish({ topic, payload }: Message): Promise<unknown> | undefined {
+  #publish({ topic, payload, business }: Message): Promise<unknown> | undefined {
+    if (business !== undefined && business !== this.#session.business) return undefined
     const qos = this.#qosOf(topic)
     if (qos === undefined) return undefined
     this.#sent += qos

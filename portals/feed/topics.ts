@@ -1,4 +1,5 @@
 /** The feed as MQTT messages. Their `data` is what the portals answer, and always has its id. */
+import { idOfKey } from '../../common/businesses.ts'
 import { AppError } from '../../common/errors.ts'
 import { type Change, type FollowOptions, follow } from '../../db-products/api.ts'
 import { clientDocument, orderDocument, productDocument } from '../documents.ts'
@@ -13,7 +14,12 @@ export const topics = Object.keys(kindOf) as readonly Topic[]
 /** Carries RESET and READY for the other topics. */
 export const noticeTopic = 'feed'
 
-export type Message = { readonly topic: Topic | typeof noticeTopic; readonly payload: string }
+export type Message = {
+  readonly topic: Topic | typeof noticeTopic
+  readonly payload: string
+  /** Set if only this business may get it. */
+  readonly business?: string | undefined
+}
 
 /** `cursor` points just after the messages. */
 export type Messages = {
@@ -73,11 +79,12 @@ export function messageOf(
   decimals: number,
 ): Message {
   const shown = JSON.parse(data)
+  const { business, id } = idOfKey(key)
   const message = (topic: Topic, key: string, data: object): Message => {
-    return { topic, payload: JSON.stringify({ op, key, data }) }
+    return { topic, payload: JSON.stringify({ op, key, data }), business }
   }
-  if (kind === 'client') return message('clients', key, { ...clientDocument(shown), CID: key })
-  if (kind === 'order') return message('orders', key, orderDocument(shown, decimals))
+  if (kind === 'client') return message('clients', id, { ...clientDocument(shown), CID: id })
+  if (kind === 'order') return message('orders', id, orderDocument(shown, decimals))
   const product = productDocument(shown, decimals)
   return message('products', product.PID, product)
 }

@@ -30,7 +30,7 @@ export type TestCluster = {
   /** What `up` has printed since its last start. */
   said(): string
   /** Runs ./agora for this cluster. */
-  agora(args: readonly string[], options?: { input?: string }): AgoraRun
+  agora(args: readonly string[], options?: AgoraOptions): AgoraRun
   /** The same without blocking this process. */
   agoraMeanwhile(args: readonly string[]): Promise<AgoraRun>
   /** Starts the stopped cluster again, with the same data. `more`: variables for this start. */
@@ -39,6 +39,9 @@ export type TestCluster = {
   /** Stops it and deletes all data. */
   remove(): Promise<void>
 }
+
+/** `environment`: variables for this command. */
+type AgoraOptions = { readonly input?: string; readonly environment?: NodeJS.ProcessEnv }
 
 export type AgoraRun = { readonly status: number; readonly stdout: string; readonly stderr: string }
 
@@ -129,9 +132,12 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
   }
 
   const processes = (): readonly ProcessRecord[] => directory.readRecord()?.processes ?? []
-  const agora = (args: readonly string[], { input }: { input?: string } = {}): AgoraRun => {
+  const agora = (
+    args: readonly string[],
+    { input, environment: more }: AgoraOptions = {},
+  ): AgoraRun => {
     const run = spawnSync(process.execPath, [launcher, ...args], {
-      env: { ...environment, DATA_DIR: dataDir },
+      env: { ...environment, ...more, DATA_DIR: dataDir },
       encoding: 'utf8',
       input: input ?? '',
       timeout: commandTimeoutMs,

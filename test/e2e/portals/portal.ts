@@ -31,9 +31,9 @@ export function codeOf(call: Promise<unknown>): Promise<number> {
 type Thing = 'Client' | 'Product' | 'Order'
 
 /** Each call goes to the next of all portals. */
-export function partnerAt({ report }: TestCluster) {
+export function partnerAt({ report }: TestCluster, key: string = keys.partner) {
   const portals = [...report.adminPortals, ...report.orderPortals]
-  const clients = portals.map((portal) => clientOf([portal], keys.partner))
+  const clients = portals.map((portal) => clientOf([portal], key))
   let calls = 0
   const next = () => clients[calls++ % clients.length] as PortalClient
   const put =

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../lab/torture/cluster/databases.ts'
 import { auditRules } from '../audit.ts'
+import { businessRules } from './businesses.ts'
 import { commandLineTests } from './command-line.ts'
 import { crashRules } from './crashes.ts'
 import { generatedClientTests } from './generated-clients.ts'
@@ -48,6 +49,7 @@ describe('the feed of the operator', () => operatorFeedRules(here))
 describe('hidden goods', () => hidingRules(here))
 describe('a Python program', () => generatedClientTests(here))
 describe('while a portal and the leader die', () => crashRules(here))
+describe('once the keys have names', () => businessRules(here))
 describe('the audit', () => auditRules(here))
 
 it('in the end, all replicas hold the same rows', async () => {

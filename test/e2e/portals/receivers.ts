@@ -42,6 +42,8 @@ export async function receiveWebhooks(): Promise<WebhookReceiver> {
 export type Broker = {
   /** Such as `ADD c1`, and `RESET clients`. */
   readonly heard: string[]
+  /** The topic of each of these. */
+  readonly topics: Map<string, string>
   /** The one message that it retains: how far the portal has got. */
   cursor: string | undefined
   /** Cuts its connections, and keeps nothing. */
@@ -61,12 +63,13 @@ export async function startBroker(cursor?: string): Promise<Broker> {
     for (const socket of sockets) socket.destroy()
     await Promise.all([closed, new Promise<void>((resolve) => aedes.close(resolve))])
   }
-  const broker: Broker = { heard: [], cursor, crash }
+  const broker: Broker = { heard: [], topics: new Map(), cursor, crash }
   aedes.on('publish', ({ topic, payload }, client) => {
     // Without a client, it is one of the broker's own messages.
     if (!client) return
     const { op, key } = JSON.parse(String(payload))
     broker.heard.push(`${op} ${key}`)
+    broker.topics.set(`${op} ${key}`, topic)
     if (topic === cursorTopic) broker.cursor = String(payload)
   })
   if (cursor !== undefined) {

@@ -11,6 +11,7 @@ import { PortalOrders, type PortalsGroupClient } from '../../../db-products/api.
 import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { items } from '../../../db-products/items/tables.ts'
 import { balances } from '../../../db-products/ledger/tables.ts'
+import { ordersToAssignSql } from '../../../db-products/portals/assign.ts'
 import { orderRevisions, orders } from '../../../db-products/portals/tables.ts'
 import { reservations } from '../../../db-products/reservations/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
@@ -37,6 +38,8 @@ async function openMarket() {
       new Group<ProductsCommand>({
         apply: applyInGroup(number),
         answers: {
+          [ordersToAssignSql]: (tables, [key]) =>
+            tables.all(orders).flatMap(({ id, client_id }) => (client_id === key ? { id } : [])),
           'due revisions': (tables, [nowMs, after]) =>
             tables
               .all(orderRevisions)
@@ -217,6 +220,60 @@ it.each(groupNumbers(20))('stock is exact whatever dies or comes late (seed %i)'
   }
   expect(market.first.tables.all(orders)).toEqual(before)
   await expectSettled(market)
+})
+
+it('two businesses order under one id, each with its own units in all groups [O12]', async () => {
+  const market = await openMarket()
+  await Promise.all([
+    put({ [far]: 2 }, { isNew: true, business: 'acme' })(market.portal()),
+    put({ [far]: 3, [farther]: 1 }, { isNew: true, business: 'bolt' })(market.portal()),
+  ])
+  await put({ [far]: 4 }, { deliver: true, business: 'acme' })(market.portal())
+  expect(await answerOf(cancel()(market.portal()))).toBe('ORDER_NOT_FOUND There is no order o')
+  expect(market.stock()[1]).toEqual([1, 3, 4])
+  await expectSettled(market)
+})
+
+it.each(groupNumbers(6))('an order is assigned before call %i of a change [O13]', async (at) => {
+  const market = await openMarket()
+  await put({ [far]: 2, [farther]: 3 }, { isNew: true })(market.portal())
+  let calls = 0
+  const assigning: Carry = async (_, effect) => {
+    if (++calls === at) await market.first.apply({ type: 'assignClient', id: 'c', to: 'acme' })
+    return await effect()
+  }
+  await put({ [far]: 5 }, { business: 'acme' })(market.portal(assigning))
+  expect(market.first.tables.all(orders)).toMatchObject([{ id: 'acme\to' }])
+  await expectSettled(market)
+  expect(market.stock().map(([, held]) => held)).toEqual([0, 5, 3])
+})
+
+it('an order keeps its units if it is assigned after its portal has died [O13]', async () => {
+  const market = await openMarket()
+  await put({ [far]: 2 }, { isNew: true })(market.portal())
+  let calls = 0
+  const dying: Carry = (_, effect) =>
+    ++calls === 1 ? effect() : Promise.reject(new AppError('UNAVAILABLE'))
+  await put({ [far]: 1 })(market.portal(dying))
+  expect(market.first.tables.all(orderRevisions)).toHaveLength(1)
+  await market.first.apply({ type: 'assignClient', id: 'c', to: 'acme' })
+  await expectSettled(market)
+  expect(market.stock()[1]).toEqual([7, 1, 0])
+})
+
+it("settling delivers a business's order again that the first group has lost [O12]", async () => {
+  const market = await openMarket()
+  const [portal, backup] = [market.portal(), new MemoryTables()]
+  await put({ [far]: 2 }, { isNew: true, business: 'acme' })(portal)
+  backup.copyFrom(market.first.tables)
+  await put({}, { deliver: true, business: 'acme' })(portal)
+  market.first.restore(backup)
+  market.first.tables.put(counters, { name: 'order', value: 1_000 })
+  for (const books of market.books()) {
+    for await (const step of settlePortalOrder(books, portal)) expect(step).toContain('order')
+  }
+  await expectSettled(market)
+  expect(market.stock()[1]).toEqual([6, 0, 2])
 })
 
 const changes: Readonly<Record<string, () => Call>> = {

@@ -3,7 +3,7 @@ import { expect } from 'vitest'
 import { itemLimits } from '../../../../common/listings.ts'
 import { SLOTS, slotStart } from '../../../../common/product-groups.ts'
 import { ORDER_LINES_MAX } from '../../../../db-products/portals/fields.ts'
-import { bookmarks } from '../../../../db-products/portals/tables.ts'
+import { bookmarks, orders } from '../../../../db-products/portals/tables.ts'
 import { plainText, text, times } from '../values.ts'
 import { addDetails, idOf, price, putUp, sellerId, story } from './goods.ts'
 
@@ -25,6 +25,7 @@ export const portalStory = story({
   commands: [
     ...['putClient', 'deleteClient', 'putProduct', 'deleteProduct', 'putOrder', 'deleteOrder'],
     ...['putOrderInSteps', 'beginRevision', 'endRevision', 'holdPart', 'putBookmark'],
+    'assignClient',
   ] as const,
   async run(group) {
     await putUp(group, 2 * ORDER_LINES_MAX)
@@ -64,7 +65,17 @@ export const portalStory = story({
     const lines = times(2 * ORDER_LINES_MAX, lineOf)
     const part = { purchaseId: 'order:1000', revision: 1, state: 'delivered', lines, wanted: own }
     await group.check('large', 'holdPart', part)
-    await group.check('small', 'deleteClient', { id: clientId })
+
+    await group.copyRow(orders, 60, { id: 'n::text' }, "state = 'delivered'")
+    const business = 'b'.repeat(24)
+    const assignment = { id: clientId, to: business }
+    await group.checkSteps<{ isDone: boolean }>(
+      'large',
+      'assignClient',
+      assignment,
+      ({ isDone }) => (isDone ? undefined : assignment),
+    )
+    await group.check('small', 'deleteClient', { id: clientId, business })
 
     const claim = {
       cursor: plainText(2_048),
