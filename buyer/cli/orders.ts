@@ -1,7 +1,7 @@
 /** `./agora buyer orders`, and the commands below it. */
 import type { Command } from 'commander'
 import { wrap } from '../../platform/terminal/fit.ts'
-import { waitingReturns } from '../../roles/api/order-progress.ts'
+import { neverCame, waitingReturns } from '../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -73,7 +73,8 @@ export function addOrdersCommand(program: Command, context: () => CliContext<Buy
         const change = context.client.requestReturn(id, { lines: namedUnits(units), reason })
         await changeOrder(context, { id, change }, (order) => {
           const units = unitsText(order, order.returns.at(-1)?.lines ?? [])
-          return `You have asked to return ${units}. Order ${id} will show the seller's answer.`
+          const wish = neverCame({ reason }) ? 'for a refund of' : 'to return'
+          return `You have asked ${wish} ${units}. Order ${id} will show the seller's answer.`
         })
       }),
     )

@@ -51,17 +51,18 @@ export const BEFORE_CONFIRMATION_MS = 3_600_000
  * | notice       | both   | the change  | number: of a former address, or 0     |
  * | standing     | both   | the new one | text: the reason                      |
  * | purchase     | buyer  | its id      |                                       |
+ * | failure      | buyer  | a purchase  |                                       |
  * | refund       | buyer  | its id      |                                       |
  * | shipment     | buyer  | the order   | number: of the shipment, from 1       |
  * | cancellation | both   | the order   | lines, by, text; number 1: was paid   |
  * | cancelRequest | both  | the order   | text: asked, unanswered or declined   |
  * | order        | seller | the order   |                                       |
- * | return       | seller | the order   | number: of the return, from 1         |
+ * | return       | both   | the order   | number: of the return, from 1         |
  * | withdrawal   | buyer  | the order   | number: of the withdrawal, from 1     |
- * | claim        | both   | the order   | number, text: its stage, by           |
+ * | claim        | both   | the order   | number, text: its stage, by, amount   |
  * | reminder     | seller | the order   | number: of the return, if it is one  |
- * | repayment    | seller | the order   | text: what the operator has refunded  |
- * | unrefunded   | buyer  | the order   | text: the total of the failed refund  |
+ * | repayment    | seller | the order   | text: what the operator has granted   |
+ * | unrefunded   | both   | the order   | text: its total, by: how it was repaid |
  * | dispute      | seller | the order   | text: its state, by: who bears it     |
  * | tracking     | buyer  | the order   | number: of the shipment               |
  * | ready        | buyer  | the order   |                                       |
@@ -76,6 +77,7 @@ export type MailKind =
   | 'notice'
   | 'standing'
   | 'purchase'
+  | 'failure'
   | 'refund'
   | 'shipment'
   | 'cancellation'
@@ -109,4 +111,6 @@ export type MailCause = {
   readonly lines?: readonly { readonly itemId: string; readonly quantity: number }[]
   readonly by?: string
   readonly text?: string
+  /** The refund that follows a claim's answer or a cancellation, in minor units. */
+  readonly amount?: number
 }

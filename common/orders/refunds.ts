@@ -83,6 +83,9 @@ export function decisionMessage(decision: RefundDecision): DecisionMessage {
 /** The reason of a return's refund. Refunds of 0.3.0 have no kind, and are known by it. */
 export const RETURN_REASON = 'The seller has accepted a return.'
 
+/** Why the operator's refund cancels open units. It is stored before the money has moved. */
+export const UNDELIVERED_REASON = 'It was refunded before it was delivered.'
+
 /** The reason of the refunds that a lost dispute causes. */
 export const BANK_REASON = "The buyer's bank has taken the payment back."
 

@@ -12,6 +12,7 @@ import { type Money, totalOf, unitsIn } from '../../common/money.ts'
 import { isLegalTransition, isOpen, isWaiting } from '../../common/purchase-states.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { accountAt, accounts } from '../accounts/tables.ts'
 import { savedAfter } from '../carts/copies.ts'
 import { withoutUnits } from '../carts/lines.ts'
@@ -170,6 +171,7 @@ async function advancePurchase(
     await countDecline(stepped, tables, groupTimeMs)
   }
   if (stepped.state === 'completed') await recordSale(stepped, tables, groupTimeMs)
+  if (stepped.state === 'failed') await mailFailure(stepped, tables, groupTimeMs)
   if (!isOpen(stepped.state)) await unlockCart(stepped, tables)
   return succeed(await afterStep(stepped, tables))
 }
@@ -280,6 +282,19 @@ async function recordSale(
   tables.put(accounts, { ...buyer, items_purchased: buyer.items_purchased + unitsIn(lines) })
   const saved = await getSavedLines(buyer_id, tables)
   if (saved.length > 0) putSavedLines(buyer_id, savedAfter(purchase, saved), tables)
+}
+
+/** A buyer whose purchase was held has probably left the page, and still expects the goods. */
+async function mailFailure(
+  { id, buyer_id, transitions, failure_code }: PurchaseRow,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<void> {
+  const wasHeld = transitions.some(({ state }) => ['queued', 'review', 'approved'].includes(state))
+  const isGivenUp = failure_code === 'PURCHASE_CANCELLED' || failure_code === 'PURCHASE_EXPIRED'
+  if (!wasHeld || isGivenUp || !(await isGroupAt(30, tables))) return
+  const buyer = { role: 'buyer', id: buyer_id } as const
+  await mailAccount(buyer, { kind: 'failure', about: id }, tables, groupTimeMs)
 }
 
 /** The units that were bought leave the cart. They leave its base, as they do the saved cart. */

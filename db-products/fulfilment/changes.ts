@@ -126,7 +126,7 @@ export async function noteCancellation(
   const usual = isUncollected ? 'It was not collected.' : `The ${by} has cancelled this order.`
   const reason = by === 'marketplace' ? cancelled.reason : usual
   const refund = { lines, reason, isRestocked, kind: 'cancellation' } as const
-  const changed = withCancellation(order, cancelled)
+  const changed = (await rulesOf(tables)).withRefund(withCancellation(order, cancelled), refund)
   await mailChanges(order, changed, tables)
-  return await putOwing((await rulesOf(tables)).withRefund(changed, refund), tables)
+  return await putOwing(changed, tables)
 }

@@ -10,8 +10,14 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
 import { readDate } from '../../replication/state-machine/date.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { decisionsSinceVersion, type Return, type SellerOrderRow } from './tables.ts'
-import { leftOf, stageOf } from './money/rules.ts'
+import { isUnpaid } from './at-pickup.ts'
+import {
+  decisionsSinceVersion,
+  endingsSinceVersion,
+  type Return,
+  type SellerOrderRow,
+} from './tables.ts'
+import { leftOf, postageOfClaim, stageOf } from './money/rules.ts'
 
 type Cause = Omit<MailCause, 'about'>
 
@@ -27,51 +33,81 @@ export async function mailChanges(
   tables: TableSession,
 ): Promise<void> {
   const causes: Record<'seller' | 'buyer', Cause[]> = { seller: [], buyer: [] }
+  const tellsAll = await isGroupAt(endingsSinceVersion, tables)
+  const amount = tellsAll ? soleRefund(before, after) : 0
+  const refund = amount > 0 && { amount }
   for (let number = before.shipments.length + 1; number <= after.shipments.length; number += 1) {
     // The end of a pickup has a mail of its own, for these and for its cancelled units.
     if (!after.shipments[number - 1]?.isUncollected) causes.buyer.push({ kind: 'shipment', number })
   }
-  const lines = after.lines.flatMap(({ category, serial, cancelled }, place) => {
-    const quantity = cancelled - (before.lines[place]?.cancelled ?? 0)
-    return quantity > 0 ? { itemId: itemId(category, serial), quantity } : []
-  })
+  const lines = cancelledBetween(before, after)
   if (lines.length > 0 && !after.cancellation?.isUncollected) {
     const { by = 'marketplace', reason = '' } = after.cancellation ?? {}
     // A buyer's own words are not mailed. They would outlast the deletion of the account.
     const text = by === 'buyer' ? '' : reason
     const paid = before.at_pickup?.paidAtMs !== undefined && { number: 1 }
-    const cause = { kind: 'cancellation', lines, by, text, ...paid } as const
+    const cause = { kind: 'cancellation', lines, by, text, ...paid, ...refund } as const
     causes.buyer.push(cause)
     if (by !== 'seller') causes.seller.push(cause)
   }
-  if (after.returns[before.returns.length]?.state === 'requested') {
-    causes.seller.push({ kind: 'return', number: before.returns.length + 1 })
+  const added = after.returns[before.returns.length]
+  if (added?.state === 'requested') {
+    const cause = { kind: 'return', number: before.returns.length + 1 } as const
+    causes.seller.push(cause)
+    if (tellsAll && !added.isWithdrawal) causes.buyer.push(cause)
   }
-  const changed = after.returns.flatMap((one, place) => {
-    const was = before.returns[place]
-    // The operator can add to an amount that has ended a return, or refund its units after all.
-    const isOverruled = was?.state === 'refunded' && was.amount !== one.amount
-    return was && (stageOf(was) !== stageOf(one) || isOverruled) ? { one, number: place + 1 } : []
-  })
+  const changed = changedClaims(before, after)
   if (changed.length > 0 && (await isGroupAt(decisionsSinceVersion, tables))) {
     for (const { one, number } of changed) {
-      const cause = {
-        kind: 'claim',
-        number,
-        text: stageOf(one),
-        ...(one.byOperator && { by: 'operator' }),
-      } as const
-      for (const role of affectedBy(one)) causes[role].push(cause)
+      const by = one.byOperator && { by: 'operator' }
+      const cause = { kind: 'claim', number, text: stageOf(one), ...by, ...refund } as const
+      for (const role of affectedBy(one, tellsAll)) causes[role].push(cause)
     }
   }
   await mail(after, causes, tables)
 }
 
+function cancelledBetween(
+  before: SellerOrderRow,
+  after: SellerOrderRow,
+): NonNullable<Cause['lines']> {
+  return after.lines.flatMap(({ category, serial, cancelled }, place) => {
+    const quantity = cancelled - (before.lines[place]?.cancelled ?? 0)
+    return quantity > 0 ? { itemId: itemId(category, serial), quantity } : []
+  })
+}
+
+function changedClaims(
+  before: SellerOrderRow,
+  after: SellerOrderRow,
+): { readonly one: Return; readonly number: number }[] {
+  return after.returns.flatMap((one, place) => {
+    const was = before.returns[place]
+    if (was === undefined) return []
+    // The operator can add to a part that has ended a return: an amount, its units, or its postage.
+    const hasPostage = one.byOperator && postageOfClaim(after, one) < postageOfClaim(before, was)
+    const isOverruled = was.state === 'refunded' && (was.amount !== one.amount || hasPostage)
+    return stageOf(was) !== stageOf(one) || isOverruled ? { one, number: place + 1 } : []
+  })
+}
+
+/**
+ * The refund between two rows, if it goes with one cancellation or one claim, whose mail can then
+ * name it. Otherwise 0. A copy may hear of units and of their postage in separate updates.
+ */
+function soleRefund(before: SellerOrderRow, after: SellerOrderRow): number {
+  const cancellations = Math.min(1, cancelledBetween(before, after).length)
+  const isSole = cancellations + changedClaims(before, after).length === 1
+  return isSole && !after.origin && !isUnpaid(after) ? leftOf(before) - leftOf(after) : 0
+}
+
 /** Who must hear that a return has reached its stage. */
-function affectedBy(one: Return): AccountRole[] {
-  if (one.stage === 'withdrawn' || one.stage === 'appealed') return ['seller']
+function affectedBy(one: Return, tellsAll: boolean): AccountRole[] {
+  const isByBuyer = one.stage === 'withdrawn' || one.stage === 'appealed'
+  if (tellsAll) return isByBuyer || one.byOperator ? ['seller', 'buyer'] : ['buyer']
+  // For the entries of an old log.
+  if (isByBuyer) return ['seller']
   if (one.byOperator) return ['seller', 'buyer']
-  // The refund has a mail of its own, which does not say that an amount can be appealed.
   return one.state === 'refunded' && one.answer === '' && !one.amounts ? [] : ['buyer']
 }
 
@@ -86,8 +122,11 @@ export async function mailRefundByOperator(
   const hasAnswered = after.returns.some(
     ({ state }, place) => state !== before.returns[place]?.state,
   )
+  const isTold = (await isGroupAt(endingsSinceVersion, tables))
+    ? isUnpaid(after) || soleRefund(before, after) > 0
+    : isCancellation || hasAnswered
   const total = leftOf(before) - leftOf(after)
-  if (isCancellation || hasAnswered || total <= 0) return
+  if (isTold || total <= 0) return
   const cause = { kind: 'repayment', text: String(total) } as const
   // What the seller is to hand back has no refund yet whose mail would tell the buyer.
   await mailAbout(after, { seller: cause, ...(after.at_pickup && { buyer: cause }) }, tables)
@@ -96,14 +135,30 @@ export async function mailRefundByOperator(
 /** A seller who tries again and again cannot flood the buyer with mails. */
 const FAILURES_MAILED_A_DAY = 2
 
-/** Tells the buyer of the refund that has just failed or bounced, which is the last repayment. */
+/**
+ * Tells of the refund that has just failed or bounced, which is the last repayment. A bounce does not
+ * concern the seller, who has paid.
+ */
 export async function mailFailure(order: SellerOrderRow, tables: TableSession): Promise<void> {
-  const { amount = 0, atMs = 0 } = order.repayments?.at(-1) ?? {}
+  const { amount = 0, atMs = 0, outcome } = order.repayments?.at(-1) ?? {}
   const recent = (order.repayments ?? []).filter(
     (one) => ['failed', 'bounced'].includes(one.outcome) && one.atMs > atMs - DAY_MS,
   )
   if (recent.length > FAILURES_MAILED_A_DAY) return
-  await mailAbout(order, { buyer: { kind: 'unrefunded', text: String(amount) } }, tables)
+  const cause = { kind: 'unrefunded', text: String(amount) } as const
+  const tellsSeller = outcome === 'failed' && (await isGroupAt(endingsSinceVersion, tables))
+  await mailAbout(order, { buyer: cause, ...(tellsSeller && { seller: cause }) }, tables)
+}
+
+/** The operator has paid what had bounced. That is no new refund, whose mail would tell the buyer. */
+export async function mailBounceEnded(order: SellerOrderRow, tables: TableSession): Promise<void> {
+  const { amount = 0, outcome = '' } = order.repayments?.at(-1) ?? {}
+  if (!(await isGroupAt(endingsSinceVersion, tables))) return
+  await mailAbout(
+    order,
+    { buyer: { kind: 'unrefunded', text: String(amount), by: outcome } },
+    tables,
+  )
 }
 
 export function mailAbout(

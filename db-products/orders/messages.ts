@@ -21,7 +21,7 @@ import { storeAt } from '../stores/shelves.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
 import { amountAtPickup, asPaid, isUnpaid } from './at-pickup.ts'
 import { byLine, priceOf, sumOfAmounts } from './money/amounts.ts'
-import { appealableIn } from './money/claims.ts'
+import { mayAppeal, withPostageClaimed } from './money/claims.ts'
 import { withEarlierSpread } from './money/older/earlier-amounts.ts'
 import {
   bouncedIn,
@@ -29,7 +29,9 @@ import {
   debtOf,
   isOdd,
   isOpen,
+  leftOfKept,
   leftOfLines,
+  postageOfClaim,
   stageOf,
   standingOf,
   totalOf,
@@ -131,8 +133,8 @@ export function orderReply(
 }
 
 export function orderMessage(view: OrderView, currency: string): Order__Output {
-  const order = withEarlierSpread(view)
-  const left = byLine(leftOfLines(order))
+  const order = withEarlierSpread(withPostageClaimed(view))
+  const [left, leftOfShipped] = [byLine(leftOfLines(order)), leftOfKept(order)]
   const named = (units: readonly Units[]): OrderUnits__Output[] => unitsMessage(order, units)
   return {
     id: order.id,
@@ -145,6 +147,10 @@ export function orderMessage(view: OrderView, currency: string): Order__Output {
       itemId: itemId(category, serial),
       price: { amount: price, currency },
       refundable: Math.max(0, left({ serial })),
+      ...(leftOfShipped({ serial }) <
+        Math.min(left({ serial }), price * (line.shipped - line.returned)) && {
+        returnable: leftOfShipped({ serial }),
+      }),
     })),
     postage: { amount: order.postage, currency },
     isPostageRefunded: order.postage_state === 'refunded',
@@ -207,6 +213,7 @@ const rebateMessage = (rebate: Rebate | undefined): Rebate | null =>
 function returnMessage(one: Return, order: OrderView): OrderReturn__Output {
   const { state, reason, answer, atMs, instructions = '', appeal = '', verdict = '' } = one
   const hasEnded = !isOpen(one) && ['refunded', 'withdrawn'].includes(standingOf(order, one))
+  const postage = postageOfClaim(order, one)
   return {
     state,
     stage: stageOf(one),
@@ -220,8 +227,9 @@ function returnMessage(one: Return, order: OrderView): OrderReturn__Output {
     byOperator: one.byOperator ?? false,
     amount: one.amount ?? 0,
     refundable: hasEnded ? 0 : sumOfAmounts(worthOfClaim(order, one)),
-    // Only the owner of an order decides its claims.
-    mayAppeal: order.origin === null && appealableIn(order, one).length > 0,
+    ...(postage > 0 && { postage }),
+    // Partners pass no appeals on to each other.
+    mayAppeal: order.origin === null && order.sharing === null && mayAppeal(order, one),
     ...(one.isWithdrawal && { isWithdrawal: true }),
     atMs,
   }

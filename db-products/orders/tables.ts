@@ -31,6 +31,9 @@ export const decisionsSinceVersion = 16
 /** Before this version, an amount is granted for a whole order, and any amount ends a claim. */
 export const byLineSinceVersion = 22
 
+/** Before this version, no claim asks for the postage, and fewer mails tell how an order ends. */
+export const endingsSinceVersion = 30
+
 /** Minor units that belong to the line of this item. */
 export type LineAmount = { readonly serial: number; readonly amount: number }
 
@@ -135,6 +138,8 @@ export type Return = {
   readonly isReminded?: true
   /** The buyer has withdrawn from the sale of these units, and needs no reason. */
   readonly isWithdrawal?: true
+  /** Nothing of the order has come, so it asks for the postage, too. */
+  readonly withPostage?: true
 }
 
 /** What the buyer has declared, and when. Cancellations and returns carry it out. */

@@ -14,7 +14,7 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { putOrder } from '../fulfilment/changes.ts'
 import { findDecidersOrder } from '../orders/access.ts'
-import { mailFailure } from '../orders/mails.ts'
+import { mailBounceEnded, mailFailure } from '../orders/mails.ts'
 import { withRepayment } from '../orders/money/due.ts'
 import { byLineSinceVersion } from '../orders/tables.ts'
 import { serialNumber } from '../stores/access.ts'
@@ -53,5 +53,6 @@ async function noteBounce(
   if (known && (known.outcome !== 'bounced' || noted.outcome === 'bounced')) return succeed({})
   const order = await putOrder(withRepayment(found.value, { ...noted, atMs }), tables)
   if (noted.outcome === 'bounced') await mailFailure(order, tables)
+  else await mailBounceEnded(order, tables)
   return succeed({})
 }

@@ -5,7 +5,7 @@ import { AMOUNT_MAX } from '../../common/money.ts'
 import { orderLimits, returnStages } from '../../common/orders/orders.ts'
 import { RETURN_REASON } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { integer } from '../../replication/replica/requests.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { putOrder, putOwing } from '../fulfilment/changes.ts'
@@ -50,6 +50,7 @@ const answer = decidersOrder.extend({
   words: reason,
   restock: z.boolean(),
   withPostage: z.boolean(),
+  keepsPostage: unlessEmpty(z.boolean()),
   /** Instead of the price of its units, which the buyer keeps. */
   amount: integer(0, AMOUNT_MAX),
 })

@@ -2,6 +2,7 @@
  * The rows of stores as sellers see them. The shapes are in common/stores.ts. They travel
  * as JSON in a string, which servers of 0.5.0 expect. New calls use typed messages.
  */
+import { UNDELIVERED_REASON } from '../../common/orders/refunds.ts'
 import { itemId } from '../../common/ids.ts'
 import type {
   OrderLine,
@@ -83,7 +84,7 @@ export const reasons: Readonly<Record<Setback, string>> = {
     'It has been split too often. It waits until one store, or your warehouse, has all these units.',
   seller: 'The seller has cancelled this order.',
   buyer: 'The buyer has cancelled this order.',
-  refunded: 'It was refunded before it was delivered.',
+  refunded: UNDELIVERED_REASON,
   restored:
     'The marketplace was restored from a backup, and this order may have been delivered since. ' +
     'It waits for a till or for you, without a time limit.',

@@ -6,7 +6,8 @@ import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import type { MailCause } from '../../common/office/mail.ts'
 import { seal, unseal } from '../../platform/secrets/seal.ts'
 
-export type KeptCause = Omit<Required<MailCause>, 'kind'> & { readonly kind: string }
+/** Without its `amount`, a mail still reads right. */
+export type KeptCause = Omit<Required<MailCause>, 'kind' | 'amount'> & { readonly kind: string }
 
 export type KeptMail = {
   readonly to: string

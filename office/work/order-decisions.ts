@@ -1,5 +1,6 @@
 /** What the operator decides about an order: a refund, a return, a failed refund, a lost dispute. */
 import { formatMoney } from '../../common/money.ts'
+import { postageChoice } from '../../common/orders/never-came.ts'
 import type { OrderReply__Output } from '../../db-products/api.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
 import { orderIn } from '../../roles/server/order-bodies.ts'
@@ -75,12 +76,20 @@ export function decideReturn(
     state: stage,
     verdict: words,
     amount = 0,
-    withPostage = false,
+    withPostage,
     restock,
   } = checked(requests.verdict, request)
   const action = stage === 'refunded' ? 'accept return' : 'refuse return'
   return decide(call, { orderId, action, note: `return ${number}` }, (write) => {
-    const answer = { ...write, number, stage, words, amount, withPostage, restock }
+    const answer = {
+      ...write,
+      number,
+      stage,
+      words,
+      amount,
+      ...postageChoice(withPostage),
+      restock,
+    }
     return call.office.products.answerReturn(answer, call.withDeadline())
   })
 }

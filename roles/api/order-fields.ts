@@ -151,7 +151,10 @@ const refundParts: readonly string[] = ['shipped', 'open', 'postage', 'amount', 
 export function refundOfReturn<Money extends z.ZodType>(money: Money) {
   return {
     restock,
-    withPostage: flag.optional().meta({ description: 'Refund the shipping, too.' }),
+    withPostage: flag.optional().meta({
+      description:
+        'Refund the shipping, too. That is the default if the return has `postage` and gets no `amount`.',
+    }),
     amount: money.optional().meta({
       description:
         "Instead of the price, and at most the return's `refundable`. The buyer keeps the units, " +

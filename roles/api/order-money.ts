@@ -1,10 +1,13 @@
 /** What a refund of an order would come to, in minor units. It follows db-products/orders/money/rules.ts. */
 import { divide, sumOf } from '../../common/ledger/shares.ts'
+import { isAllMissing, NEVER_CAME } from '../../common/orders/never-came.ts'
 import {
   claimedIn,
   countOf,
+  openOf,
   type OrderLine,
   type OrderReturn,
+  unitsBy,
   waitingReturns,
 } from './order-progress.ts'
 import type { OrderBody, OrderUnits } from './orders.ts'
@@ -87,3 +90,31 @@ export function takenFromLine(
 /** What a refund pays for these units, without postage. Pass its whole total through capped(). */
 export const refundForUnits = (order: OrderBody, units: RefundedUnits): number =>
   sumOf(order.lines.map((line) => takenFromLine(order, line, units)))
+
+export type BuyersRequest = 'cancel' | 'return' | 'missing' | 'withdraw'
+
+/** What a buyer gets back if a request about these units is granted in full, with shipping. */
+export function refundForRequest(order: OrderBody, kind: BuyersRequest, units: OrderUnits): number {
+  // A withdrawal takes the open units first.
+  const mayCancel = kind === 'cancel' || kind === 'withdraw'
+  const cancellable = mayCancel ? openOf(order, order.cancellation?.lines) : []
+  const open = unitsBy(order, ({ itemId }) =>
+    Math.min(countOf(itemId, units), countOf(itemId, cancellable)),
+  )
+  const goods = order.lines.map(({ itemId, price, refundable, returnable = refundable }) => {
+    const cancelled = price.amount * countOf(itemId, open)
+    const returned = Math.min(price.amount * countOf(itemId, units) - cancelled, returnable.amount)
+    return Math.min(cancelled + returned, refundable.amount)
+  })
+  const postage = takesPostage(order, kind, units)
+    ? postageLeftOf(order)
+    : postageFreedBy(order, open)
+  return capped(order, sumOf(goods) + postage)
+}
+
+function takesPostage(order: OrderBody, kind: BuyersRequest, lines: OrderUnits): boolean {
+  if (kind === 'withdraw')
+    return unitsBy(order, (line) => line.open + line.shipped - line.returned, lines).length === 0
+  const claim = { state: 'requested', reason: NEVER_CAME, lines }
+  return kind === 'missing' && isAllMissing(order.lines, [...order.returns, claim])
+}

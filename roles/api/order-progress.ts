@@ -1,4 +1,5 @@
 /** Where the units of an order are, and how far it is. The pages and the command lines share it. */
+import { NEVER_CAME, neverCame } from '../../common/orders/never-came.ts'
 import type { ReturnStage } from '../../common/orders/orders.ts'
 import { isWithdrawable } from '../../common/orders/withdrawal.ts'
 import type { OrderBody, OrderUnits } from './orders.ts'
@@ -50,10 +51,7 @@ export const waitingReturns = ({ returns }: OrderBody): OrderBody['returns'] =>
 
 export type OrderReturn = OrderBody['returns'][number]
 
-/** A return whose reason begins like this is a claim for units that have not arrived. */
-export const NEVER_CAME = 'It never came.'
-
-export const neverCame = ({ reason }: OrderReturn): boolean => reason.startsWith(NEVER_CAME)
+export { NEVER_CAME, neverCame }
 
 /** What people call it: for units that never came, nothing is returned. */
 export const nameOfReturn = (claim: OrderReturn): string => (neverCame(claim) ? 'claim' : 'return')
@@ -71,9 +69,41 @@ export function claimedIn(order: OrderBody, { lines, answered = [] }: OrderRetur
   )
 }
 
-/** It was answered with an amount, and could have got more. */
+/** The units to name for a return. An appeal for the shipping alone has none left. */
+export function subjectOf(order: OrderBody, claim: OrderReturn): OrderUnits {
+  const claimed = claimedIn(order, claim)
+  return claimed.length > 0 ? claimed : claim.lines
+}
+
+/** It was answered with an amount or without its shipping, and could have got more. */
 export const isPartlyRefunded = (claim: OrderReturn): boolean =>
-  stageOf(claim) === 'refunded' && claim.amount !== undefined && claim.refundable.amount > 0
+  stageOf(claim) === 'refunded' &&
+  (claim.postage !== undefined || (claim.amount !== undefined && claim.refundable.amount > 0))
+
+/** It has got an amount, or the price of its units. So a further answer is about the rest. */
+export const hasGotPart = ({ amount, postage, answered }: OrderReturn): boolean =>
+  amount !== undefined || (postage !== undefined && answered !== undefined)
+
+const goodsWords = {
+  nothing: { buyer: 'You need not send anything back.', seller: 'Nothing more is sent back.' },
+  kept: { buyer: 'You keep the items.', seller: 'The buyer keeps the items.' },
+  wanted: {
+    buyer: 'If you still have the items, send them back to the seller.',
+    seller: 'The buyer is asked to send the items back, unless you have them.',
+  },
+  unwanted: {
+    buyer: 'You need not send the items back.',
+    seller: 'The buyer is not asked to send the items back.',
+  },
+}
+
+/** What becomes of the goods of a return that is refunded. Those of an accepted one may be back. */
+export function goodsText(claim: OrderReturn, reader: 'buyer' | 'seller'): string {
+  const isExpected = claim.instructions !== undefined || claim.isWithdrawal
+  if (neverCame(claim)) return goodsWords.nothing[reader]
+  if (claim.amount) return goodsWords[isExpected ? 'nothing' : 'kept'][reader]
+  return goodsWords[isExpected ? 'wanted' : 'unwanted'][reader]
+}
 
 /** What the three have said about a return, in the order in which they have. */
 export function wordsAbout(
@@ -90,8 +120,10 @@ export function wordsAbout(
 }
 
 /** `declined by the marketplace` */
-export function stageText(claim: OrderReturn): string {
-  const stage = isPartlyRefunded(claim) ? 'partly refunded' : stageOf(claim)
+export function stageText(claim: OrderReturn, { owed }: Pick<OrderBody, 'owed'>): string {
+  // The order does not say which of its refunds the buyer has yet to get.
+  const reached = stageOf(claim) === 'refunded' && owed ? 'approved' : stageOf(claim)
+  const stage = isPartlyRefunded(claim) ? `partly ${reached}` : reached
   if (stage === 'appealed') return 'with the marketplace'
   return claim.byOperator ? `${stage} by the marketplace` : stage
 }
@@ -128,7 +160,7 @@ export function requestTexts(order: OrderBody): string[] {
   return [
     ...(isUnpaid(order) && order.state === 'open' ? ['to pay at pickup'] : []),
     ...(order.cancellation?.state === 'requested' ? ['cancellation requested'] : []),
-    ...new Set(waitingReturns(order).map((one) => `${nameOfReturn(one)} ${stageText(one)}`)),
+    ...new Set(waitingReturns(order).map((one) => `${nameOfReturn(one)} ${stageText(one, order)}`)),
     ...(order.owed ? [order.atPickup ? 'refund to hand back' : 'refund failed'] : []),
     ...(order.disputes?.some(({ state }) => state === 'open') ? ['payment disputed'] : []),
     ...new Set(

@@ -88,6 +88,9 @@ const orderLine = z
     cancelled: fromZero,
     returned: fromZero.meta({ description: 'Shipped units that are refunded.' }),
     refundable: money.meta({ description: 'What no refund has yet of this line.' }),
+    returnable: money.optional().meta({
+      description: 'Only if earlier returns have left less than that for its shipped units.',
+    }),
     exemption: text('perishable').optional().meta({ description: "The item's, at the sale." }),
   })
   .meta({ id: 'OrderLine' })
@@ -163,6 +166,9 @@ const orderReturn = z
     byOperator: z.literal(true).optional().meta({ description: 'The operator has ended it.' }),
     amount: money.optional().meta({ description: 'The buyer has got this, and kept the units.' }),
     refundable: money.meta({ description: 'What it can still get, without shipping.' }),
+    postage: money.optional().meta({
+      description: 'Only if nothing of the order has come: the shipping that it has yet to get.',
+    }),
     mayAppeal: z.boolean().meta({ description: 'Whether the buyer can appeal it now.' }),
     isWithdrawal: z.literal(true).optional().meta({
       description: 'It has no reason. The seller cannot decline it, unless its items are sealed.',

@@ -166,6 +166,7 @@ function lineBody(
     price: moneyOf(line.price),
     open: openUnits(line),
     refundable: moneyIn(order, refundable),
+    ...(line.returnable !== undefined && { returnable: moneyIn(order, line.returnable) }),
   }
 }
 
@@ -258,6 +259,7 @@ function returnBody(
     ...(byOperator && { byOperator }),
     ...(one.amount > 0 && { amount: moneyIn(order, one.amount) }),
     refundable: moneyIn(order, one.refundable ?? 0),
+    ...(one.postage && { postage: moneyIn(order, one.postage) }),
     mayAppeal: one.mayAppeal === true,
     ...(one.isWithdrawal && { isWithdrawal: true }),
     requestedAt: timeOf(one.atMs),

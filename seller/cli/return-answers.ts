@@ -1,7 +1,7 @@
 /** The commands below `orders` that answer a return. */
 import type { Command } from 'commander'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
-import { stageOf, waitingReturns } from '../../roles/api/order-progress.ts'
+import { goodsText, neverCame, stageOf, waitingReturns } from '../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import {
@@ -37,12 +37,20 @@ export function addReturnAnswers(orders: Command, run: WithOrders<Refunder>): vo
             { state, restock, answer, withPostage, amount },
           )
           await changeOrder(context, { id, change }, (after) => {
-            const units = unitsText(after, after.returns[number - 1]?.lines ?? [])
-            if (state === 'declined') return `Declined the return of ${units}.`
+            const claim = after.returns[number - 1]
+            const units = unitsText(after, claim?.lines ?? [])
+            const isMissing = claim !== undefined && neverCame(claim)
+            const what = `the ${isMissing ? 'claim for' : 'return of'} ${units}`
+            if (state === 'declined') return `Declined ${what}.`
             if (state === 'accepted') {
-              return `The buyer may send ${units} back. Then: ${context.typed(`orders refund-return ${id} ${number}`)}`
+              const next = isMissing ? `Accepted ${what}` : `The buyer may send ${units} back`
+              return `${next}. Then: ${context.typed(`orders refund-return ${id} ${number}`)}`
             }
             const follows = followsText({ before, after }, context.currencyDecimals)
+            if (isMissing) return `Accepted ${what}. ${follows}${appealText(after, number)}`
+            if (amount && claim?.instructions) {
+              return `${goodsText(claim, 'seller')} ${follows}${appealText(after, number)}`
+            }
             if (amount) return `The buyer keeps ${units}. ${follows}${appealText(after, number)}`
             return `Accepted the return of ${units}, ${restock ? 'to be sold again' : 'without restocking'}. ${follows}`
           })
@@ -57,7 +65,8 @@ export function addReturnAnswers(orders: Command, run: WithOrders<Refunder>): vo
     .description('refund the units of a return')
     .option('--answer <text>', 'for the buyer')
     .option('--restock', 'put the units back on sale')
-    .option('--postage', 'refund the shipping, too')
+    .option('--postage', 'refund the shipping, too; the default if nothing of the order came')
+    .option('--no-postage', 'keep the shipping, even if nothing came')
     .option(
       '--amount <amount>',
       'refund this instead of the price. The buyer keeps the units, so --restock is refused, and ' +

@@ -1,6 +1,7 @@
 /** Handles the operations with which sellers ship and refund orders, and answer returns. */
 import type { Request } from 'express'
 import type { RequestDeadline } from '../../common/deadline.ts'
+import { postageChoice } from '../../common/orders/never-came.ts'
 import type { OrderReply__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
 import type { Reply } from '../../platform/http/operation.ts'
@@ -88,12 +89,12 @@ export function addSellerOrders(api: Api, options: SellerOptions): void {
   )
 
   api.operation(operations.decideReturn(currency), (call) => {
-    const { state: stage, answer: words, amount, withPostage = false, ...fields } = call.body
+    const { state: stage, answer: words, amount, withPostage, ...fields } = call.body
     const answer = {
       ...fields,
       stage,
       words,
-      withPostage,
+      ...postageChoice(withPostage),
       number: call.params.number,
       amount: amount?.amount ?? 0,
     }

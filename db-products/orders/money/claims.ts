@@ -1,5 +1,6 @@
 /** Writes into the row of an order what the table in rules.ts allows for a claim. It is pure. */
 import { divide } from '../../../common/ledger/shares.ts'
+import { isAllMissing, neverCame } from '../../../common/orders/never-came.ts'
 import type { Units } from '../../items/tables.ts'
 import { atMost, minus, plus } from '../../items/units.ts'
 import type { LineAmount, Return, SellerOrderRow } from '../tables.ts'
@@ -15,6 +16,7 @@ import {
   leftOfKept,
   type Paid,
   postageLeft,
+  postageOfClaim,
   reductionsOf,
   returnable,
   stageOf,
@@ -37,6 +39,8 @@ export type Answer = {
   readonly stage: 'accepted' | 'refunded' | 'declined'
   readonly words: string
   readonly withPostage: boolean
+  /** Even if the claim asks for the postage. */
+  readonly keepsPostage?: boolean | undefined
   readonly restock: boolean
   /** Instead of the price of its units, which the buyer keeps. */
   readonly amount: number
@@ -59,6 +63,7 @@ const refusals = {
   reduced: 'This return is already answered with an amount. To pay more, refund the order.',
   withdrawal:
     "The buyer has withdrawn, so you owe the whole price once the items are back. If they are damaged or do not come, ask the marketplace's operator.",
+  postage: 'The buyer has appealed. To end that, refund the shipping, too.',
   notOperator: 'Only the seller can say where the goods are to go.',
   keptUnits: 'With an amount, the buyer keeps the units. So they cannot be restocked.',
   noUnits: 'Its units are refunded, or in another return.',
@@ -91,6 +96,22 @@ const takesAllBack = (order: Paid, claim: Return): boolean =>
   claim.isWithdrawal === true &&
   minus(plus(keptOf(order), openOf(order)), unitsOfClaim(order, claim)).length === 0
 
+/** If nothing of an order has come, its latest open claim asks for the postage, too. */
+export function withPostageClaimed<Order extends Paid>(order: Order): Order {
+  const { lines, returns } = order
+  const claim = returns.findLast((one) => isOpen(one) && neverCame(one))
+  if (!claim || claim.withPostage || postageLeft(order) === 0) return order
+  if (!isAllMissing(lines, returns)) return order
+  const asking = { ...claim, withPostage: true } as const
+  return { ...order, returns: returns.with(returns.indexOf(claim), asking) }
+}
+
+/** An amount is all that is paid, unless the answer adds the postage. */
+function postageFor({ order, claim }: Claim, answer: Answer): number {
+  if (answer.withPostage || takesAllBack(order, claim)) return postageLeft(order)
+  return answer.keepsPostage || answer.amount > 0 ? 0 : postageOfClaim(order, claim)
+}
+
 /** Returns a sentence if this answer is not possible. */
 export function answerClaim(found: Claim, answer: Answer): Answered | string {
   const { order, claim } = found
@@ -113,7 +134,9 @@ export function answerClaim(found: Claim, answer: Answer): Answered | string {
   if (stage === 'declined') return { order: withClaim(found, answered) }
   if (amount > 0 && answer.restock) return refusals.keptUnits
   if (amount > sumOfAmounts(worth)) return 'That is more than is left of the items in this return.'
-  const postage = answer.withPostage || takesAllBack(order, claim) ? postageLeft(order) : 0
+  const postage = postageFor(found, answer)
+  const endsAppeal = from === 'appealed' && act === 'seller pays all'
+  if (endsAppeal && postage < postageOfClaim(order, claim)) return refusals.postage
   if (amount > 0) {
     // A seller can pay parts of an appeal again and again, but must not keep the operator from it.
     const busy = by === 'seller' ? tooManyRefunds(order) : undefined
@@ -156,11 +179,13 @@ function withinKept(
   return amountsBy(units, (line) => Math.min(own(line), most(line) - price(line)))
 }
 
-/** The units that an appeal of this claim would be about. None: it cannot be appealed. */
-export function appealableIn(order: Paid, claim: Return): Units[] {
-  const isAllowed = claimTransitions[standingOf(order, claim)]['buyer appeals'] !== undefined
-  return isAllowed ? atMost(claimedIn(claim), returnable(order)) : []
-}
+/** The units that an appeal of this claim would be about. */
+const appealableIn = (order: Paid, claim: Return): Units[] =>
+  atMost(claimedIn(claim), returnable(order))
+
+export const mayAppeal = (order: Paid, claim: Return): boolean =>
+  claimTransitions[standingOf(order, claim)]['buyer appeals'] !== undefined &&
+  appealableIn(order, claim).length + postageOfClaim(order, claim) > 0
 
 /** Returns a sentence if the buyer cannot do that. */
 export function changeClaim(found: Claim, { stage, words }: Change): SellerOrderRow | string {
@@ -169,9 +194,8 @@ export function changeClaim(found: Claim, { stage, words }: Change): SellerOrder
   const act = stage === 'withdrawn' ? 'buyer withdraws' : 'buyer appeals'
   if (claimTransitions[from][act] === undefined) return refusalOf(act, from, claim)
   if (stage === 'withdrawn') return withClaim(found, { ...claim, state: 'declined', stage })
-  const lines = appealableIn(order, claim)
-  if (lines.length === 0) return refusals.noUnits
-  const answered = minus(claim.lines, lines)
+  if (!mayAppeal(order, claim)) return refusals.noUnits
+  const answered = minus(claim.lines, appealableIn(order, claim))
   return withClaim(found, { ...claim, state: 'requested', stage, appeal: words, answered })
 }
 
@@ -196,7 +220,8 @@ function replacingRefused(
 export function withNewClaim(order: SellerOrderRow, added: Return): SellerOrderRow {
   const units = isOpen(added) ? added.lines : []
   const earlier = replacingRefused(order.returns, units, (one) => !one.byOperator)
-  return { ...order, returns: [...earlier, added] }
+  // The new claim replaces what the earlier ones have said about the postage.
+  return { ...order, returns: [...earlier.map(({ withPostage: _, ...one }) => one), added] }
 }
 
 /**

@@ -37,8 +37,8 @@ export type Paid = Pick<SellerOrderRow, 'lines' | 'postage' | 'postage_state' | 
 // Who may do what to a claim.
 
 /**
- * `reduced`: the seller has paid a part, and the buyer keeps the units. `ruled`: the operator has
- * declined it, or paid a part.
+ * `reduced`: the seller has paid only an amount, or has kept the postage that the claim asks for.
+ * `ruled`: the operator has declined it, or paid a part.
  */
 export type Standing = ReturnStage | 'reduced' | 'ruled'
 
@@ -88,7 +88,9 @@ export const isOpen = ({ state }: Return): boolean => state === 'requested'
 
 export function standingOf(order: Paid, claim: Return): Standing {
   const stage = stageOf(claim)
-  const isPartial = stage === 'refunded' && claim.amount && worthOfClaim(order, claim).length > 0
+  const isPartial =
+    stage === 'refunded' &&
+    ((claim.amount && worthOfClaim(order, claim).length > 0) || postageOfClaim(order, claim) > 0)
   if (stage !== 'declined' && !isPartial) return stage
   if (claim.byOperator) return 'ruled'
   return isPartial ? 'reduced' : 'declined'
@@ -123,6 +125,10 @@ export function worthOfClaim(order: Paid, claim: Return): LineAmount[] {
   )
 }
 
+/** The postage that the claim asks for, and no refund has yet. */
+export const postageOfClaim = (order: Paid, { withPostage }: Return): number =>
+  withPostage ? postageLeft(order) : 0
+
 export const isOdd = (holds = 0): boolean => holds % 2 === 1
 
 /** A lost one counts until the operator has decided who bears it. */
@@ -137,8 +143,9 @@ export type Held = readonly Units[] | 'all'
 /** What claims and disputes keep from being paid out. */
 export function heldOf(order: SellerOrderRow): Held | null {
   if (isDisputed(order) || isReversing(order)) return 'all'
-  const claimed = claimedInAll(order.returns.filter(isOpen))
-  return claimed.length > 0 ? claimed : null
+  const open = order.returns.filter(isOpen)
+  const claimed = claimedInAll(open)
+  return claimed.length > 0 || open.some((one) => one.withPostage) ? claimed : null
 }
 
 // What is left of an order.

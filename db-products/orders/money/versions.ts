@@ -5,9 +5,14 @@
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
 import type { Units } from '../../items/tables.ts'
-import { byLineSinceVersion, decisionsSinceVersion, type SellerOrderRow } from '../tables.ts'
+import {
+  byLineSinceVersion,
+  decisionsSinceVersion,
+  endingsSinceVersion,
+  type SellerOrderRow,
+} from '../tables.ts'
 import { type News, withNews } from './bank.ts'
-import { answerClaim, changeClaim, withNewClaim } from './claims.ts'
+import { answerClaim, changeClaim, withNewClaim, withPostageClaimed } from './claims.ts'
 import { withDue, withRefund, withRepayment } from './due.ts'
 import { dueFor, dueMessage } from './messages.ts'
 import { withEarlierCharge, withEarlierSpread } from './older/earlier-amounts.ts'
@@ -39,11 +44,18 @@ export async function rulesOf(tables: Pick<TableSession, 'get'>): Promise<Rules>
   return (await isGroupAt(decisionsSinceVersion, tables)) ? of040 : of030
 }
 
-/** Spreads the amounts of earlier releases, so that the rules never meet an amount without lines. */
+/**
+ * Spreads the amounts of earlier releases, so that the rules never meet an amount without lines. It
+ * also marks the claim that asks for the postage, which may be older than that rule.
+ */
 export async function inCurrentForm(
   order: SellerOrderRow,
   tables: Pick<TableSession, 'get'>,
 ): Promise<SellerOrderRow> {
+  const claimed = withPostageClaimed(order)
+  if (claimed !== order && (await isGroupAt(endingsSinceVersion, tables))) {
+    return withEarlierSpread(claimed)
+  }
   const spread = withEarlierSpread(order)
   return spread !== order && (await isGroupAt(byLineSinceVersion, tables)) ? spread : order
 }

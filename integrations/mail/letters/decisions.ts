@@ -2,9 +2,8 @@
  * The mails about what has gone wrong with an order, and how that ends. As in orders.ts, a seller's
  * has no words of the buyer.
  */
-import { patienceMs, type ReturnStage } from '../../../common/orders/orders.ts'
+import { patienceMs } from '../../../common/orders/orders.ts'
 import { DAY_MS } from '../../../common/time.ts'
-import { nameOfReturn, neverCame } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import {
   amountText,
@@ -17,96 +16,6 @@ import {
   unitsRow,
 } from './content.ts'
 import { atDesk, inShop, orderOf } from './orders.ts'
-
-type Return = OrderBody['returns'][number]
-
-const outcomes: Readonly<Record<Exclude<ReturnStage, 'requested'>, string>> = {
-  accepted: 'accepted',
-  refunded: 'refunded',
-  declined: 'declined',
-  appealed: 'sent to the marketplace',
-  withdrawn: 'withdrawn',
-}
-
-/** `stage`: as it was when the mail was caused. The return may have gone on since. */
-export async function claimMail(occasion: Occasion): Promise<Content | undefined> {
-  const { role, number, text, by } = occasion.mail
-  const stage = text as keyof typeof outcomes
-  const order = await orderOf(occasion)
-  const claim = order.returns[number - 1]
-  if (claim === undefined) return undefined
-  const lines = linesFor(claim.lines, order.lines)
-  const decider = by === 'operator' ? 'The marketplace' : 'The seller'
-  const words =
-    by === 'operator' ? claim.verdict : stage === 'accepted' ? claim.instructions : claim.answer
-  const what = `${role === 'buyer' ? 'your' : 'the'} ${nameOfReturn(claim)} of order ${order.id}`
-  const actor = stage === 'withdrawn' || stage === 'appealed' ? 'The buyer' : decider
-  const isPart = stage === 'refunded' && (claim.refundable?.amount ?? 0) > 0
-  const done = isPart ? 'refunded a part of' : stage
-  const verb = stage === 'appealed' ? 'asked the marketplace to decide' : done
-  const heading = `${neverCame(claim) ? 'Claim' : 'Return'} ${isPart ? 'partly refunded' : outcomes[stage]}`
-  return {
-    subject: `${heading}: ${summaryOf(lines)} (order ${order.id})`,
-    heading,
-    blocks: [
-      says(`${actor} has ${verb} ${what}.`),
-      { kind: 'rows', rows: lines.map(unitsRow) },
-      ...(actor === decider ? quotes(`${decider} says`, words ?? '') : []),
-      says(
-        role === 'buyer'
-          ? nextForBuyer(stage, claim, order, occasion)
-          : nextForSeller(stage, claim, order, occasion),
-      ),
-    ],
-    link: role === 'buyer' ? inShop(order) : atDesk(order),
-  }
-}
-
-const toAppeal = 'If you disagree, you can ask the marketplace to decide, on your order page.'
-
-function nextForBuyer(
-  stage: ReturnStage,
-  claim: Return,
-  { soldBy, atPickup }: OrderBody,
-  occasion: Occasion,
-): string {
-  const { amount, mayAppeal } = claim
-  if (stage === 'accepted') return 'Send the items back. You get your refund when they arrive.'
-  if (stage === 'refunded') {
-    const what = amount
-      ? `${amountText(amount, occasion)} back${neverCame(claim) ? '' : ', and keep the items'}`
-      : 'your money back'
-    const how = atPickup
-      ? 'The shop hands it back to you.'
-      : 'We will confirm the refund in a separate email.'
-    const refund = `You get ${what}. ${how}`
-    return mayAppeal ? `${refund} ${toAppeal}` : refund
-  }
-  if (occasion.mail.by === 'operator') return 'This decision is final.'
-  return soldBy ? "If you disagree, ask the marketplace's operator." : toAppeal
-}
-
-function nextForSeller(
-  stage: ReturnStage,
-  claim: Return,
-  order: OrderBody,
-  occasion: Occasion,
-): string {
-  const { amount } = claim
-  if (order.atPickup) {
-    if (stage === 'appealed') return 'You can still refund all of it yourself.'
-    return order.owed
-      ? `The buyer is owed ${amountText(order.owed, occasion)}. ${handBackAdvice}`
-      : 'You need not do anything.'
-  }
-  if (stage === 'appealed')
-    return 'Its money is held until then. You can still refund all of it yourself.'
-  if (stage !== 'refunded') return 'Its money is no longer held.'
-  const what = amount
-    ? `The buyer gets ${amountText(amount, occasion)}${neverCame(claim) ? '' : ', and keeps the items'}. That`
-    : 'The refund'
-  return `${what} comes out of your balance, and has a credit note.`
-}
 
 const days = (ms: number): string => `${ms / DAY_MS} days`
 
@@ -140,13 +49,13 @@ export async function repaymentMail(occasion: Occasion): Promise<Content> {
   const total = amountText({ ...order.total, amount: Number(occasion.mail.text) }, occasion)
   if (order.atPickup) return handBackMail(order, total, occasion)
   return {
-    subject: `Refunded: ${total} of order ${order.id}`,
-    heading: 'The marketplace has refunded a buyer',
+    subject: `Refund approved: ${total} of order ${order.id}`,
+    heading: 'The marketplace has approved a refund',
     blocks: [
       says(
-        `The marketplace has refunded ${total} of order ${order.id}: ${summaryOf(order.lines)}.`,
+        `The marketplace has decided to refund ${total} of order ${order.id}: ${summaryOf(order.lines)}.`,
       ),
-      says('That comes out of your balance, and has a credit note.'),
+      says(chargeText),
     ],
     link: atDesk(order),
   }
@@ -164,24 +73,53 @@ function handBackMail(order: OrderBody, total: string, { mail }: Occasion): Cont
   }
 }
 
-const handBackAdvice =
+export const handBackAdvice =
   'You were paid at pickup, so hand it back to the buyer, and record that at the desk.'
 
-/** It is left out if the money has reached the buyer meanwhile. */
+export const chargeText = 'Once it is paid, it comes out of your balance, and has a credit note.'
+
+/** A failure is left out if the money has reached the buyer meanwhile. */
 export async function unrefundedMail(occasion: Occasion): Promise<Content | undefined> {
+  const { role, text, by } = occasion.mail
   const order = await orderOf(occasion)
-  if (!order.owed && !order.refunding && !order.bounced) return undefined
-  const total = amountText({ ...order.total, amount: Number(occasion.mail.text) }, occasion)
+  const total = amountText({ ...order.total, amount: Number(text) }, occasion)
+  if (by !== '') return repaidMail(order, total, occasion)
+  const isSeller = role === 'seller'
+  if (!order.owed && !order.refunding && (isSeller || !order.bounced)) return undefined
   const failure = order.repayments?.findLast(({ reason }) => reason !== undefined)
+  const what = `${total} for order ${order.id}: ${summaryOf(order.lines)}`
   return {
-    subject: `Your refund of ${total} is delayed (order ${order.id})`,
-    heading: 'Your refund is delayed',
+    subject: isSeller
+      ? `A refund of ${total} has failed (order ${order.id})`
+      : `Your refund of ${total} is delayed (order ${order.id})`,
+    heading: isSeller ? 'A refund has failed' : 'Your refund is delayed',
     blocks: [
-      says(`We could not pay you ${total} for order ${order.id}: ${summaryOf(order.lines)}.`),
+      says(`We could not pay ${isSeller ? 'the buyer' : 'you'} ${what}.`),
       ...quotes('Reason', failure?.reason ?? ''),
       says(
-        "We still owe you this money. The marketplace's operator will try again, or pay you in " +
-          'another way. You need not do anything.',
+        isSeller
+          ? 'The buyer is still owed this money, so it is not paid out to you. You can try again at ' +
+              "the desk, and so can the marketplace's operator."
+          : "We still owe you this money. The marketplace's operator will try again, or pay you in " +
+              'another way. You need not do anything.',
+      ),
+    ],
+    link: isSeller ? atDesk(order) : inShop(order),
+  }
+}
+
+/** The operator has paid a refund that had come back from the card. */
+function repaidMail(order: OrderBody, total: string, { mail }: Occasion): Content {
+  const isRecorded = mail.by === 'recorded'
+  const what = `your delayed refund of ${total} for order ${order.id}`
+  return {
+    subject: `Your refund of ${total} (order ${order.id})`,
+    heading: `Your refund is ${isRecorded ? 'recorded' : 'on its way'}`,
+    blocks: [
+      says(
+        isRecorded
+          ? `We have recorded that you have got ${what} in another way.`
+          : `We have sent ${what} to your card again.`,
       ),
     ],
     link: inShop(order),
@@ -199,7 +137,7 @@ const disputeWords = {
   ],
   lost: [
     'A dispute is lost',
-    'The bank has given the money back. Do not send anything more: open items are cancelled. The marketplace decides who covers the rest.',
+    'The bank has given the money back. Do not send anything more: open items are cancelled. If money is left, the marketplace decides who covers it.',
   ],
   seller: [
     'A lost dispute is charged to you',
@@ -234,7 +172,7 @@ export async function disputeMail(occasion: Occasion): Promise<Content> {
     ? foreignRefundWords[(by || text.replace('refund ', '')) as keyof typeof foreignRefundWords]
     : disputeWords[(by || text) as keyof typeof disputeWords]
   const cause = isRefund
-    ? `The marketplace has refunded the buyer of order ${order.id} at its payment service.`
+    ? `The marketplace has made a refund at its payment service, which was counted for order ${order.id}.`
     : `The buyer of order ${order.id} has disputed its payment at their bank.`
   return {
     subject: `${heading} (order ${order.id})`,

@@ -2,9 +2,10 @@
  * The mails about an order. A seller's mail has neither the buyer's name, address nor words: these
  * stay at the desk, where deleting the account erases them.
  */
+import { UNDELIVERED_REASON } from '../../../common/orders/refunds.ts'
 import { trackingUrl } from '../../../common/orders/tracking.ts'
 import type { Order__Output } from '../../../db-products/api.ts'
-import { neverCame, shipmentText } from '../../../roles/api/order-progress.ts'
+import { shipmentText } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { orderBody, orderIn, readRecipients } from '../../../roles/server/order-bodies.ts'
 import {
@@ -177,7 +178,7 @@ export async function cancellationMail(occasion: Occasion): Promise<Content> {
     blocks: [
       says(`${by === role ? 'You have' : `${canceller} has`} cancelled ${what}${from}.`),
       { kind: 'rows', rows: lines.map((line) => pricedRow(line, occasion)) },
-      ...quotes(`${canceller} says`, by === 'buyer' ? '' : text),
+      ...quotes(`${canceller} says`, by === 'buyer' || text === UNDELIVERED_REASON ? '' : text),
       says(moneyOfCancelled(order, occasion)),
     ],
     link: isSeller ? atDesk(order) : inShop(order),
@@ -194,60 +195,16 @@ const cancelledMoney = {
     buyer: 'You do not pay for these items.',
   },
   paid: {
-    seller: 'Unless you have, hand their price back to the buyer, and record that at the desk.',
-    buyer: 'The shop hands their price back to you. We will confirm that in a separate email.',
+    seller: 'Unless you have, hand the refund back to the buyer, and record that at the desk.',
+    buyer: 'The shop hands your refund back to you. We will confirm that in a separate email.',
   },
 }
 
 /** The mail's `number` says that the order was paid at pickup before this cancellation. */
-function moneyOfCancelled({ atPickup }: OrderBody, { mail }: Occasion): string {
+function moneyOfCancelled({ atPickup, total }: OrderBody, occasion: Occasion): string {
+  const { mail } = occasion
   const words = cancelledMoney[atPickup ? (mail.number > 0 ? 'paid' : 'unpaid') : 'card']
-  return mail.role === 'seller' ? words.seller : words.buyer
-}
-
-const claimWords = {
-  return: {
-    subject: 'Return requested',
-    heading: 'A buyer requested a return',
-    wish: 'wants to return',
-    advice:
-      'At the desk you can read why, and accept, refund or decline it. Its money is held while the return is open.',
-  },
-  withdrawal: {
-    subject: 'Withdrawal',
-    heading: 'A buyer has withdrawn from a purchase',
-    wish: 'has withdrawn from buying',
-    advice:
-      'The buyer needs no reason. At the desk, say where to send the items, and refund them when they are back.',
-  },
-  missing: {
-    subject: 'Not received',
-    heading: 'A buyer says that an order never came',
-    wish: 'has not received',
-    advice:
-      'At the desk you can refund them, or decline and say where they are. The money is held until you answer.',
-  },
-} as const
-
-export async function returnMail(occasion: Occasion): Promise<Content | undefined> {
-  const order = await orderOf(occasion)
-  const request = order.returns[occasion.mail.number - 1]
-  if (request === undefined) return undefined
-  const lines = linesFor(request.lines, order.lines)
-  const kind = request.isWithdrawal ? 'withdrawal' : neverCame(request) ? 'missing' : 'return'
-  const { subject, heading, wish, advice } = claimWords[kind]
-  return {
-    subject: `${subject}: ${summaryOf(lines)} (order ${order.id})`,
-    heading,
-    blocks: [
-      says(`The buyer ${wish} these items of order ${order.id}.`),
-      { kind: 'rows', rows: lines.map((line) => pricedRow(line, occasion)) },
-      says(
-        order.atPickup
-          ? 'At the desk you can read why, and answer. You were paid at pickup, so you hand back what you refund.'
-          : advice,
-      ),
-    ],
-    link: atDesk(order),
-  }
+  const { amount } = mail
+  const sum = amount ? ` The refund comes to ${amountText({ ...total, amount }, occasion)}.` : ''
+  return (mail.role === 'seller' ? words.seller : words.buyer) + sum
 }

@@ -7,6 +7,7 @@ import { isAtPickup } from '../../../common/ledger/modes.ts'
 import { pickupCode } from '../../../common/orders/orders.ts'
 import { sumOfPostage } from '../../../common/orders/shipping.ts'
 import { plural } from '../../../common/plural.ts'
+import { refusedMessage } from '../../../common/purchase-states.ts'
 import type { Purchase__Output, Refund__Output } from '../../../db-customers/api.ts'
 import type { Order__Output } from '../../../db-products/api.ts'
 import { adjustmentText } from '../../../roles/api/order-money.ts'
@@ -26,6 +27,7 @@ import {
   type Row,
   says,
   summaryOf,
+  unitsRow,
 } from './content.ts'
 
 /** A purchase has at most as many lines, and so as many orders. */
@@ -93,6 +95,30 @@ export async function purchaseMail(occasion: Occasion): Promise<Content> {
       ...destinationOf(purchase, orders),
       ...pickupsOf(purchase, orders),
       ...(await aboutSellers(orders, occasion)),
+    ],
+    link: { label: 'View your order', path: purchasePath(purchase.id) },
+  }
+}
+
+/** For a purchase that was held in a review or in the queue. */
+export async function failureMail(occasion: Occasion): Promise<Content> {
+  const purchase = await purchaseOf(occasion.mail.about, occasion)
+  const total = amountText(moneyOf(purchase.total), occasion)
+  const isRefused = purchase.failureCode === 'PURCHASE_REFUSED'
+  // One that has failed in the queue has reserved nothing, so its lines have no names.
+  const lines = purchase.lines.filter(({ name }) => name !== '')
+  const heading = isRefused ? 'Your order was declined' : 'Your order did not go through'
+  return {
+    subject: lines.length > 0 ? `${heading}: ${summaryOf(lines)}` : heading,
+    heading,
+    blocks: [
+      says(isRefused ? refusedMessage : 'We could not complete it. Your order page says why.'),
+      ...(lines.length > 0 ? [{ kind: 'rows', rows: lines.map(unitsRow) } as const] : []),
+      says(
+        isAtPickup(purchase.checkout)
+          ? 'Nothing is kept for you, and you owe nothing.'
+          : `Nothing is sent, and you do not pay the ${total}. If ${cardOf(purchase)} shows that amount, it goes back to you.`,
+      ),
     ],
     link: { label: 'View your order', path: purchasePath(purchase.id) },
   }
@@ -215,6 +241,7 @@ export async function refundMail(occasion: Occasion): Promise<Content | undefine
       says(repaidText(total, refund, purchase)),
       { kind: 'rows', rows },
       ...quotes('Reason', refund.reason),
+      ...(refund.kind === 'return' ? [says('Send items back only if you were asked to.')] : []),
       ...quotes('Payment reference', (refund.decision?.isPaidElsewhere && recorded?.text) || ''),
     ],
     link: { label: 'View your order', path: purchasePath(purchase.id) },

@@ -10,7 +10,15 @@ async function withReplyTo(scene: Scene): Promise<string[]> {
   return (await Promise.all(names)).flat()
 }
 
-const ofOrder = ['refund', 'shipment', 'cancelledBySeller', 'accepted', 'declined', 'tracking']
+const ofOrder = [
+  'refund',
+  'shipment',
+  'cancelledBySeller',
+  'requested',
+  'accepted',
+  'declined',
+  'tracking',
+]
 
 it('a buyer’s answer about an order goes to the shop, and the mail says so', async () => {
   expect(await withReplyTo({ shopEmail })).toEqual(['purchase', ...ofOrder])

@@ -14,6 +14,7 @@ const aboutAnOrder = [
   'pickup',
   'cancellation',
   'cancelRequest',
+  'return',
   'claim',
 ]
 

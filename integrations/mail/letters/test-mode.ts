@@ -21,6 +21,7 @@ const topics: Readonly<Record<MailKind, Topic>> = {
   payout: 'payout',
   bounce: 'payout',
   purchase: 'purchase',
+  failure: 'purchase',
   refund: 'refund',
   order: 'order',
   shipment: 'order',

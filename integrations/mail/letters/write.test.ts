@@ -86,8 +86,13 @@ it('a partial answer to a return tells the buyer how to appeal [J15]', async () 
   const lines = [{ itemId: '4-0', quantity: 1 }]
   const claim = { state: 'refunded', stage: '', lines, answered: [], byOperator: false, atMs: 0 }
   const returns = [{ ...claim, ...words, amount: 1, refundable: 4_489, mayAppeal: true }]
-  const { text } = await letterOf({ kind: 'claim', text: 'refunded' }, { order: { returns } })
-  expect(text).toMatch(/refunded a part of your return[\s\S]*0\.01 USD[\s\S]*ask the marketplace/)
+  const { text } = await letterOf(
+    { kind: 'claim', text: 'refunded', amount: 1 },
+    { order: { returns } },
+  )
+  expect(text).toMatch(
+    /a partial refund for your return[\s\S]*You get 0\.01 USD[\s\S]*ask the marketplace/,
+  )
 })
 
 it('in an outage of products, a confirmation goes without its numbers unless it has a pickup', async () => {
@@ -114,11 +119,12 @@ it.each([
   ['accepted', {}, 'The seller says:\n> Send it to 5 Pearl Street.\n\nSend the items back.'],
   ['declined', {}, 'If you disagree, you can ask the marketplace to decide'],
   ['declined', { soldBy: 'nord' }, "ask the marketplace's operator"],
-  ['overruled', {}, 'The marketplace has refunded the return of order 12.'],
+  ['overruled', {}, 'The marketplace has approved a refund for the return of order 12.'],
   ['lateOrder', {}, 'more than 3 days for these items of order 12.\n\n- 2 × Desk Lamp'],
   ['lateAnswer', {}, 'for an answer about these items of order 12.\n\n- 1 × Desk Lamp'],
-  ['repayment', {}, 'The marketplace has refunded 3.00 USD of order 12'],
+  ['repayment', {}, 'The marketplace has decided to refund 3.00 USD of order 12'],
   ['disputeBorne', {}, 'The marketplace has decided that you cover it.'],
+  ['failure', {}, 'you do not pay the 94.80 USD. If your card ending in 4242 shows that amount'],
   ['tracking', {}, '- Number: 9400 1000 0000 0034 0434'],
   ['refund', {}, '- 1 × Desk Lamp: 44.90 USD\n- Shipping: 5.00 USD\nRefunded: 49.90 USD'],
 ] as const)('the mail %s with %j', async (sample, order, expected) => {

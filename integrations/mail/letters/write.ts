@@ -8,13 +8,14 @@ import type { Addressed, Letter } from '../sender/ports.ts'
 import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
 import { cancelRequestMail } from './cancel-requests.ts'
 import { isolated, oneLine, says, type Sources, type Writer } from './content.ts'
-import { claimMail, disputeMail, reminderMail, repaymentMail, unrefundedMail } from './decisions.ts'
+import { claimMail, returnMail } from './claims.ts'
+import { disputeMail, reminderMail, repaymentMail, unrefundedMail } from './decisions.ts'
 import { asHtml, asText, type Page, USUAL_COLOUR } from './layout.ts'
 import { noticeMail } from './notices.ts'
-import { cancellationMail, orderMail, returnMail, shipmentMail, trackingMail } from './orders.ts'
+import { cancellationMail, orderMail, shipmentMail, trackingMail } from './orders.ts'
 import { bankMail, bounceMail, payoutMail } from './payouts.ts'
 import { pickupMail, readyMail } from './pickups.ts'
-import { purchaseMail, refundMail } from './purchases.ts'
+import { failureMail, purchaseMail, refundMail } from './purchases.ts'
 import { replyToFor } from './reply-to.ts'
 import { markedIfTest } from './test-mode.ts'
 import { newsMail } from './unconfirmed.ts'
@@ -27,6 +28,7 @@ const writers: Readonly<Record<MailKind, Writer>> = {
   standing: standingMail,
   hidden: hiddenMail,
   purchase: purchaseMail,
+  failure: failureMail,
   refund: refundMail,
   order: orderMail,
   shipment: shipmentMail,

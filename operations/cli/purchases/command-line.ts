@@ -90,7 +90,8 @@ function addDecisions(program: Command): void {
     'refund a return, even one that is declined or paid in part',
   )
     .option('--restock', 'put the units back on sale')
-    .option('--postage', 'refund the shipping, too')
+    .option('--postage', 'refund the shipping, too; the default if nothing of the order came')
+    .option('--no-postage', 'keep the shipping, even if nothing came')
     .option(
       '--amount <amount>',
       'refund this instead of the price. The buyer keeps the units, so --restock is refused',

@@ -1,6 +1,7 @@
 /** The orders of the marketplace's own items. Nobody can log in as their seller. */
 import { z } from 'zod'
 import { HOUSE_SELLER } from '../../../common/ids.ts'
+import { postageChoice } from '../../../common/orders/never-came.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import type { Order__Output, OrderReply__Output } from '../../../db-products/api.ts'
 import { checked } from '../../../office/work/office.ts'
@@ -105,13 +106,13 @@ function shipperAt({ customers, products, call }: Connection): Shipper {
     },
     async decideReturn(
       { orderId, number },
-      { state, restock = false, answer, withPostage = false, amount },
+      { state, restock = false, answer, withPostage, amount },
     ) {
       const fields = {
         number,
         stage: state,
         restock,
-        withPostage,
+        ...postageChoice(withPostage),
         amount: amount?.amount ?? 0,
         words: checked(decision, { answer }).answer,
       }

@@ -164,7 +164,7 @@ function repaymentText(
 }
 
 function returnLines(order: OrderBody, claim: OrderReturn, decimals: number | undefined): string[] {
-  const { reason, instructions, answer, appeal, verdict, amount, refundable } = claim
+  const { reason, instructions, answer, appeal, verdict, amount, refundable, postage } = claim
   const mayGetMore = isPartlyRefunded(claim) || claim.state === 'requested' || claim.mayAppeal
   const words = Object.entries({
     reason: claim.isWithdrawal ? 'none is needed, because the buyer has withdrawn' : reason,
@@ -174,9 +174,10 @@ function returnLines(order: OrderBody, claim: OrderReturn, decimals: number | un
     verdict,
     'refunded without taking the units back': amount && formatMoney(amount, decimals),
     'still refundable': mayGetMore && formatMoney(refundable, decimals),
+    'shipping not refunded yet': mayGetMore && postage && formatMoney(postage, decimals),
   })
   return [
-    `${claim.number}. ${unitsText(order, claim.lines)}: ${stageText(claim)}`,
+    `${claim.number}. ${unitsText(order, claim.lines)}: ${stageText(claim, order)}`,
     ...words.flatMap(([name, text]) => (text ? `${name}: ${text}` : [])),
   ]
 }

@@ -63,6 +63,8 @@ async function withOrder(group: Group, sale: Parameters<Group['sell']>[0] = {}) 
   }
 }
 
+const both = ['seller', 'buyer']
+
 export function claimTests(open: (options?: object) => Promise<Group>): void {
   it('"it never came" holds that money, however long the seller is silent [J16]', async () => {
     const group = await open()
@@ -116,7 +118,7 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     await expect(order.change('appealed')).rejects.toMatchObject(refused)
     await expect(order.claim(1)).rejects.toMatchObject(refused)
     expect(await group.totals()).toMatchObject({ available: 4_100 })
-    expect(await order.mails('claim')).toEqual(['buyer', 'buyer', 'seller', 'seller', 'buyer'])
+    expect(await order.mails('claim')).toEqual(['buyer', 'buyer', ...both, ...both])
   })
 
   it('a unit whose return was declined is refunded once, however it is asked for again [J15]', async () => {
@@ -188,7 +190,7 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     expect(await group.totals()).toMatchObject({ available: 3_630, pending: 0 })
   })
 
-  it('a failed refund keeps its reason, and the buyer gets two mails a day at most [R6]', async () => {
+  it('a failed refund keeps its reason, and each side gets two mails a day at most [R6]', async () => {
     const group = await open()
     const order = await withOrder(group)
     const { orderId } = order
@@ -200,7 +202,7 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     }
     const { order: shown } = await group.calls.getOrder(order.own)
     expect(shown?.repayments.map(({ text }) => text)).toEqual(['First.', 'Second.', 'Third.'])
-    expect(await order.mails('unrefunded')).toEqual(['buyer', 'buyer'])
+    expect(await order.mails('unrefunded')).toEqual([...both, ...both])
   })
 
   it.each([false, true])(

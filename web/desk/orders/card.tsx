@@ -4,8 +4,8 @@ import type { ComponentChildren } from 'preact'
 import {
   awaitsSeller,
   awaitsTill,
-  claimedIn,
   neverCame,
+  subjectOf,
   shippable,
   toPack,
   waitingReturns,
@@ -192,16 +192,18 @@ function Requests({ order, onTask }: Props) {
           }
         >
           The buyer {neverCame(request) ? 'has not received' : 'wants to return'}{' '}
-          {unitsText(order, claimedIn(order, request))}. <Words text={request.reason} />
+          {unitsText(order, subjectOf(order, request))}. <Words text={request.reason} />
           {request.isWithdrawal && <p>This is a withdrawal, so the buyer needs no reason.</p>}
-          {request.stage === 'accepted' && <p>Refund it when the items are back.</p>}
+          {request.stage === 'accepted' && !neverCame(request) && (
+            <p>Refund it when the items are back.</p>
+          )}
           {request.stage === 'appealed' && (
             <p>
               The buyer has appealed: <Words text={request.appeal ?? null} /> The marketplace will
               decide, unless you refund it in full.
             </p>
           )}
-          {request.amount && <p>{returnMoneyText(request)}</p>}
+          {returnMoneyText(request) && <p>{returnMoneyText(request)}</p>}
         </Notice>
       ))}
     </>

@@ -215,9 +215,9 @@ export function History({
       )}
       {returns.map((claim) => (
         <li key={`return ${claim.number}`} class="stack tight">
-          <strong>{capitalized(`${nameOfReturn(claim)} ${stageText(claim)}`)}</strong>
+          <strong>{capitalized(`${nameOfReturn(claim)} ${stageText(claim, order)}`)}</strong>
           <span>{unitsText(order, claim.lines)}</span>
-          {claim.amount && (
+          {returnMoneyText(claim) && (
             <span>
               {returnMoneyText(claim)} {claim.mayAppeal && 'The buyer can still appeal.'}
             </span>
@@ -232,7 +232,7 @@ export function History({
       ))}
       {order.remarks?.map(({ by, text, at }, place) => (
         <li key={`remark ${place}`} class="stack tight">
-          <strong>{speakers[by]} refunded a part</strong>
+          <strong>{speakers[by]} decided on a refund</strong>
           <Words text={text} />
           <small class="muted">{timeText(at)}</small>
         </li>

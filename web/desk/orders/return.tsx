@@ -1,6 +1,6 @@
 /** The dialog in which a seller accepts, refunds or declines a return. */
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { claimedIn, nameOfReturn, type OrderReturn } from '../../../roles/api/order-progress.ts'
+import { nameOfReturn, type OrderReturn, subjectOf } from '../../../roles/api/order-progress.ts'
 import { mayRefuse } from '../../../roles/api/withdrawal.ts'
 import { Button, Field, Form } from '../../kit/components.tsx'
 import { moneyText, settings } from '../../kit/market.ts'
@@ -65,7 +65,7 @@ export function ReturnDialog({ request: seen, state, ...props }: DecisionProps &
     >
       <Form onSubmit={(text) => isOff || decide(text('answer'))}>
         <p>
-          {unitsText(order, claimedIn(order, request))}:{' '}
+          {unitsText(order, subjectOf(order, request))}:{' '}
           {request.isWithdrawal ? 'The buyer has withdrawn.' : <Words text={request.reason} />}
         </p>
         {isRefund && fields}

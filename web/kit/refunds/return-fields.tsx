@@ -1,7 +1,7 @@
 /** The fields in which a seller or the operator chooses what a return gets. */
 import { useState } from 'preact/hooks'
 import { capped, leftOf, postageLeftOf } from '../../../roles/api/order-money.ts'
-import { neverCame, type OrderReturn } from '../../../roles/api/order-progress.ts'
+import { goodsText, type OrderReturn } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { takesAllBack } from '../../../roles/api/withdrawal.ts'
 import { Check, Choice, Notice } from '../components.tsx'
@@ -11,7 +11,7 @@ import { returnMoneyText } from './words.ts'
 
 type ReturnRefund = {
   readonly restock: boolean
-  readonly withPostage?: true
+  readonly withPostage?: boolean
   readonly amount?: number
 }
 
@@ -31,16 +31,18 @@ export function useReturnRefund(
   const [extent, setExtent] = useState('price')
   const [restock, setRestock] = useState(false)
   const left = claim.refundable.amount
-  // If nothing has arrived, the buyer has paid the shipping for nothing.
-  const isAllMissing = neverCame(claim) && left + postageLeftOf(order) >= leftOf(order)
-  const [isTicked, setWithPostage] = useState(isAllMissing && postageLeftOf(order) > 0)
+  const isClaimed = claim.postage !== undefined
+  const [isTicked, setWithPostage] = useState(isClaimed)
   const isOwed = takesAllBack(order, claim) && postageLeftOf(order) > 0
   const withPostage = isTicked || isOwed
   const postage = withPostage ? postageLeftOf(order) : 0
   const typed = useTyped(Math.max(0, Math.min(leftOf(order) - postage, left)))
   const isPrice = extent === 'price'
   const goods = isPrice ? left : typed.amount || undefined
-  const isPart = !isPrice && (goods ?? 0) < left
+  const isPart = (!isPrice && (goods ?? 0) < left) || (isClaimed && !withPostage)
+  // The claim as it will be after this answer: only one with an amount leaves the goods.
+  const { amount: _, ...answered } = claim
+  const fate = goodsText(isPrice ? answered : { ...claim, amount: claim.refundable }, 'seller')
   const extents = [
     ['price', claim.amount ? 'The rest' : 'The price'],
     ['amount', 'An amount'],
@@ -52,13 +54,12 @@ export function useReturnRefund(
         <Choice label="How much" value={extent} options={extents} onChange={setExtent} />
       )}
       {isPrice ? (
-        <Check label="Restock items" isOn={restock} onChange={setRestock} />
+        <>
+          <p class="muted">{fate}</p>
+          <Check label="Restock items" isOn={restock} onChange={setRestock} />
+        </>
       ) : (
-        <TypedField
-          label="Amount"
-          typed={typed}
-          hint={neverCame(claim) ? 'The buyer sends nothing back.' : 'The buyer keeps the items.'}
-        />
+        <TypedField label="Amount" typed={typed} hint={fate} />
       )}
       {isPart && <Notice tone="plain">{afterPart}</Notice>}
       {isOwed && (
@@ -79,7 +80,7 @@ export function useReturnRefund(
   if (goods === undefined) return { chosen: undefined, fields }
   const request = {
     restock: isPrice && restock,
-    ...(withPostage && { withPostage }),
+    ...((withPostage || isClaimed) && { withPostage }),
     ...(!isPrice && { amount: goods }),
   }
   return { chosen: { ...request, total: capped(order, goods + postage) }, fields }

@@ -2,7 +2,12 @@
 import { BANK_REASON, FOREIGN_REASON } from '../../../common/orders/refunds.ts'
 import type { RefundBody } from '../../../roles/api/bodies.ts'
 import { reductionOf } from '../../../roles/api/order-money.ts'
-import type { OrderLine, OrderReturn } from '../../../roles/api/order-progress.ts'
+import {
+  goodsText,
+  type OrderLine,
+  type OrderReturn,
+  stageOf,
+} from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { moneyText } from '../market.ts'
 import { type NamedLines, nameIn, unitsTexts } from '../orders.tsx'
@@ -52,12 +57,23 @@ export function withReversals(purchase: {
 export const lineMoneyText = (line: OrderLine): string =>
   reductionOf(line) > 0 ? `${moneyText(line.refundable)} left to refund` : ''
 
-/** For the seller and the operator. Empty unless the return was answered with an amount. */
-export function returnMoneyText({ amount, refundable }: OrderReturn): string {
-  if (amount === undefined) return ''
-  return refundable.amount > 0
-    ? `${moneyText(amount)} refunded so far, ${moneyText(refundable)} left.`
-    : `${moneyText(amount)} refunded. The buyer keeps the items.`
+/** For the seller and the operator. Empty unless the return has an amount, or lacks its shipping. */
+export function returnMoneyText(claim: OrderReturn): string {
+  const { amount, refundable } = claim
+  if (amount === undefined) return shippingText(claim)
+  const got =
+    refundable.amount > 0
+      ? `${moneyText(amount)} refunded so far, ${moneyText(refundable)} left.`
+      : `${moneyText(amount)} refunded. ${goodsText(claim, 'seller')}`
+  return `${got} ${shippingText(claim)}`.trim()
+}
+
+/** Empty unless a claim asks for the shipping, and has not got it. */
+export function shippingText(claim: OrderReturn): string {
+  if (claim.postage === undefined || stageOf(claim) === 'withdrawn') return ''
+  return claim.state === 'requested'
+    ? `The claim includes ${moneyText(claim.postage)} for shipping.`
+    : `The shipping of ${moneyText(claim.postage)} is not refunded.`
 }
 
 type Event = { readonly title: string; readonly text: string; readonly at: string }

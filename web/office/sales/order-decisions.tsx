@@ -5,7 +5,12 @@ import { orderLimits } from '../../../common/orders/orders.ts'
 import type { ManagedOrderBody } from '../../../office/api/bodies.ts'
 import type { OrderRefundRequest } from '../../../office/api/order-requests.ts'
 import { leftOf } from '../../../roles/api/order-money.ts'
-import { claimedIn, type OrderReturn } from '../../../roles/api/order-progress.ts'
+import {
+  hasGotPart,
+  isPartlyRefunded,
+  type OrderReturn,
+  subjectOf as unitsOf,
+} from '../../../roles/api/order-progress.ts'
 import { Field, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
@@ -86,6 +91,7 @@ type ReturnProps = Props & { readonly claim: OrderReturn }
 /** The buttons below a return. */
 export function DecideReturn({ order, claim }: ReturnProps) {
   const isOpen = claim.state === 'requested'
+  const isRest = hasGotPart(claim) || isPartlyRefunded(claim)
   if (order.soldBy)
     return isOpen ? (
       <small>Only {order.soldBy} can answer it. You can refund its items.</small>
@@ -93,13 +99,13 @@ export function DecideReturn({ order, claim }: ReturnProps) {
   return (
     <div class="row entry-actions">
       <Opener
-        text={claim.amount ? 'Refund the rest' : 'Refund the return'}
+        text={isRest ? 'Refund the rest' : 'Refund the return'}
         look={isOpen ? 'primary' : 'plain'}
-        isOffered={isOpen || claim.refundable.amount > 0}
+        isOffered={isOpen || claim.refundable.amount > 0 || isPartlyRefunded(claim)}
       >
         {(closing) => <VerdictDialog order={order} claim={claim} state="refunded" {...closing} />}
       </Opener>
-      <Opener text={claim.amount ? 'Decline the rest' : 'Decline the return'} isOffered={isOpen}>
+      <Opener text={isRest ? 'Decline the rest' : 'Decline the return'} isOffered={isOpen}>
         {(closing) => <VerdictDialog order={order} claim={claim} state="declined" {...closing} />}
       </Opener>
     </div>
@@ -121,7 +127,7 @@ function VerdictDialog({
   const total = moneyText({ amount })
   const kept = claim.amount
     ? `The buyer keeps the ${moneyText(claim.amount)} already refunded, and gets no more.`
-    : 'The seller keeps the money.'
+    : `The seller keeps the ${hasGotPart(claim) ? 'rest' : 'money'}.`
   const work = async (text: (name: string) => string): Promise<string | undefined> => {
     const verdict = { state, verdict: text('verdict'), ...(isRefund && refund) }
     const decided = await office.decideReturn({ orderId: order.id, number: claim.number }, verdict)
@@ -137,7 +143,7 @@ function VerdictDialog({
       onClose={onClose}
     >
       <p>
-        {unitsText(order, claimedIn(order, claim))}.{' '}
+        {unitsText(order, unitsOf(order, claim))}.{' '}
         {isRefund ? 'The seller covers the refund.' : kept} The buyer and the seller are told by
         email.
       </p>

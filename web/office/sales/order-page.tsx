@@ -198,14 +198,14 @@ function History({ order }: Props) {
           </Entry>
         )}
         {returns.map((claim) => (
-          <TallEntry key={`return ${claim.number}`} title={`Return ${stageText(claim)}`}>
+          <TallEntry key={`return ${claim.number}`} title={`Return ${stageText(claim, order)}`}>
             <small class="muted">
               {timeText(claim.requestedAt)} · {unitsText(order, claim.lines)}
             </small>
             {claim.isWithdrawal && (
               <span>The buyer has withdrawn in time, and needs no reason.</span>
             )}
-            {claim.amount && <span>{returnMoneyText(claim)}</span>}
+            {returnMoneyText(claim) && <span>{returnMoneyText(claim)}</span>}
             {wordsAbout(claim).map(({ by, text }, place) => (
               <span key={place}>
                 {speakers[by]}: <Words text={text} />

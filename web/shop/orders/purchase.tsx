@@ -106,9 +106,9 @@ const unpaidOf = ({ refunds }: PurchaseBody): number =>
   sumOf(refunds.map(({ kind, total }) => (kind === 'unpaid' ? total.amount : 0)))
 
 function StateBadge({ purchase, orders }: Props & { readonly orders: readonly OrderBody[] }) {
-  const { state, payment, lines, total, refunds } = purchase
-  // A refund that the purchase calls completed may have come back from the card.
-  const isOwed = orders.some(({ bounced }) => bounced)
+  const { state, payment, total, refunds } = purchase
+  // Only the orders know of refunds that have failed, or have come back from the card.
+  const isOwed = orders.some(({ bounced, owed }) => bounced || owed)
   const end = unpaidEndOf(purchase)
   if (end !== undefined) return <Badge>{end.badge}</Badge>
   if (payment !== undefined) return <Badge tone="warning">Waiting for payment</Badge>
@@ -121,9 +121,7 @@ function StateBadge({ purchase, orders }: Props & { readonly orders: readonly Or
   if (isOwed || refunds.some((refund) => refund.state === 'pending'))
     return <Badge>Refund pending</Badge>
   const amount = refundedOf(purchase)
-  if (amount >= total.amount || lines.every(({ quantity, refunded }) => refunded === quantity))
-    return <Badge>Refunded</Badge>
-  if (amount > 0 || lines.some(({ refunded }) => refunded > 0))
-    return <Badge>Partially refunded</Badge>
-  return <Badge tone="good">Paid</Badge>
+  if (amount <= 0) return <Badge tone="good">Paid</Badge>
+  if (amount >= total.amount) return <Badge>Refunded</Badge>
+  return <Badge>Partially refunded: {moneyText({ amount })}</Badge>
 }

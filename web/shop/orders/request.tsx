@@ -1,8 +1,13 @@
 /** The dialog in which a buyer cancels units of an order, asks to return some, or misses some. */
 import { useRef, useState } from 'preact/hooks'
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { leftOf } from '../../../roles/api/order-money.ts'
-import { isUnpaid, NEVER_CAME } from '../../../roles/api/order-progress.ts'
+import { type BuyersRequest, leftOf, refundForRequest } from '../../../roles/api/order-money.ts'
+import {
+  acceptedOf,
+  cancelsByRequest,
+  isUnpaid,
+  NEVER_CAME,
+} from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Field, Form, Notice } from '../../kit/components.tsx'
@@ -128,12 +133,31 @@ export function RequestDialog({ kind, order, onChange, onClose }: Props) {
           hint={order.atPickup && offer === cancellable ? termsAtPickup(order, kind) : terms}
           problem={fieldProblem(error, 'reason')}
         />
+        <ExpectedRefund order={order} kind={kind === 'ask' ? 'cancel' : kind} lines={lines} />
         {problem && <Notice tone="bad">{problem}</Notice>}
         <Button type="submit" look="primary" isBusy={isBusy} isOff={count === 0}>
           {verb} {counted(count, 'item')}
         </Button>
       </Form>
     </Dialog>
+  )
+}
+
+type RefundProps = Pick<Props, 'order'> & {
+  readonly kind: BuyersRequest
+  readonly lines: OrderUnits
+}
+
+export function ExpectedRefund({ order, kind, lines }: RefundProps) {
+  if (lines.length === 0 || isUnpaid(order)) return null
+  const mayHaveLeft = order.soldBy || order.isRestored || acceptedOf(order).length > 0
+  const isCertain =
+    kind === 'withdraw' || (kind === 'cancel' && !mayHaveLeft && !cancelsByRequest(order))
+  return (
+    <p class="row spread" aria-live="polite">
+      {isCertain ? 'You get back' : 'If it is approved, you get back'}{' '}
+      <strong class="figure">{moneyText({ amount: refundForRequest(order, kind, lines) })}</strong>
+    </p>
   )
 }
 

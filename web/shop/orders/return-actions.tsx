@@ -1,13 +1,19 @@
 /** What a return has got, and what the buyer can do: withdraw it, or appeal the seller's answer. */
 import { useRef, useState } from 'preact/hooks'
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { neverCame, type OrderReturn } from '../../../roles/api/order-progress.ts'
+import {
+  goodsText,
+  hasGotPart,
+  neverCame,
+  type OrderReturn,
+} from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Field, Form, Notice } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { useAction } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
+import { shippingText } from '../../kit/refunds/words.ts'
 import { fieldProblem, formProblem, isUndecided } from '../../kit/words.ts'
 import { buyer, session } from '../buyer.ts'
 
@@ -54,15 +60,15 @@ type Props = {
 
 export function ReturnMoney({ claim }: Pick<Props, 'claim'>) {
   const { amount, refundable, state } = claim
-  if (amount === undefined) return null
-  const whole = refundable.amount && moneyText({ amount: amount.amount + refundable.amount })
-  return (
-    <small class="muted">
-      Your refund{state === 'requested' && ' so far'}: {moneyText(amount)}
-      {whole ? ` of ${whole}` : ''}.{' '}
-      {state !== 'requested' && !neverCame(claim) && 'You keep the items.'}
-    </small>
-  )
+  const whole =
+    amount && refundable.amount && moneyText({ amount: amount.amount + refundable.amount })
+  const sentences = [
+    amount &&
+      `Your refund${state === 'requested' ? ' so far' : ''}: ${moneyText(amount)}${whole ? ` of ${whole}` : ''}.`,
+    shippingText(claim),
+    (state === 'refunded' || (state === 'declined' && amount)) && goodsText(claim, 'buyer'),
+  ].filter(Boolean)
+  return sentences.length > 0 ? <small class="muted">{sentences.join(' ')}</small> : null
 }
 
 export function ReturnActions(props: Props) {
@@ -103,7 +109,7 @@ function ChangeDialog({ order, claim, stage, onChange, onClose }: DialogProps) {
   return (
     <Dialog title={`${verb}?`} onClose={onClose}>
       <Form onSubmit={submit}>
-        <p>{claim.amount ? afterPart : about}</p>
+        <p>{hasGotPart(claim) || claim.state === 'refunded' ? afterPart : about}</p>
         {stage === 'appealed' && (
           <Field
             label="Why you disagree"

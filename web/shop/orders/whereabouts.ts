@@ -7,8 +7,10 @@ import {
   isDeclinedBySeller,
   isPartlyRefunded,
   isUnpaid,
+  hasGotPart,
   keptOf,
   nameOfReturn,
+  neverCame,
   openOf,
   type OrderReturn,
   shipmentText,
@@ -79,7 +81,7 @@ export function whereaboutsOf(order: OrderBody, refunds: readonly Refund[] = [])
       return { kind: 'return', title: 'We have received your withdrawal', units, at }
     }),
     ...ofCancellations(order, refunds),
-    ...returns.map(ofReturn),
+    ...returns.map((claim) => ofReturn(claim, order)),
     ...(order.remarks ?? []).map(({ by, text, at }): Whereabouts => {
       return { kind: 'return', title: 'Refund', units: [], notes: quoted(speakers[by], text), at }
     }),
@@ -167,17 +169,23 @@ const returnTitles = (name: string) => ({
   withdrawn: `${name} withdrawn`,
 })
 
-function ofReturn(claim: OrderReturn): Whereabouts {
+function ofReturn(claim: OrderReturn, order: OrderBody): Whereabouts {
   if (claim.isWithdrawal && stageOf(claim) === 'requested') {
     const title = `Return the items within ${WITHDRAWAL_DAYS} days`
     const notes = ['The seller will say where to. You get your refund when they are back.']
     return { kind: 'return', title, units: claim.lines, notes, claim }
   }
-  const name = nameOfReturn(claim)
-  const stage = isPartlyRefunded(claim)
-    ? `${name} partly refunded`
-    : returnTitles(name)[stageOf(claim)]
-  const title = capitalized(stage) + (claim.byOperator ? ' by the marketplace' : '')
+  const title = capitalized(titleOf(claim, order)) + (claim.byOperator ? ' by the marketplace' : '')
   const notes = wordsAbout(claim).flatMap(({ by, text }) => quoted(speakers[by], text))
   return { kind: 'return', title, units: claim.lines, notes, claim }
+}
+
+function titleOf(claim: OrderReturn, { owed, bounced }: OrderBody): string {
+  const [name, stage, isPart] = [nameOfReturn(claim), stageOf(claim), isPartlyRefunded(claim)]
+  // The order does not say which of its refunds the buyer has yet to get.
+  if (stage === 'refunded' && (owed || bounced)) return `${isPart ? 'partial ' : ''}refund approved`
+  if (isPart) return `${name} partly refunded`
+  if (stage === 'accepted' && neverCame(claim)) return `${name} accepted. Its refund is yet to come`
+  if (stage === 'declined' && hasGotPart(claim)) return `the rest of your ${name} was declined`
+  return returnTitles(name)[stage]
 }

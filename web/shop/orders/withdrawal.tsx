@@ -9,7 +9,7 @@ import { useAction, useLoad } from '../../kit/loading.tsx'
 import { formProblem, isUndecided, timeText } from '../../kit/words.ts'
 import { buyer, session } from '../buyer.ts'
 import { Trader } from '../shops/trader.tsx'
-import { Units } from './request.tsx'
+import { ExpectedRefund, Units } from './request.tsx'
 import { withdrawable } from './whereabouts.ts'
 
 type Props = {
@@ -76,6 +76,7 @@ function WithdrawalDialog({ order, onChange, onClose }: Props & { readonly onClo
           What has not left the seller is cancelled. You return the rest, and get your refund when
           it is back.
         </p>
+        <ExpectedRefund order={order} kind="withdraw" lines={lines} />
         <Sender order={order} />
         {problem && <Notice tone="bad">{problem}</Notice>}
         <Button type="submit" look="primary" isBusy={isBusy} isOff={lines.length === 0}>

@@ -1,0 +1,375 @@
+/** The ways in which an order, a claim and a refund end: the real commands, and the mails that follow. */
+import { describe, expect, it } from 'vitest'
+import { NEVER_CAME, postageChoice } from '../../../common/orders/never-came.ts'
+import {
+  buyer,
+  line,
+  putUp,
+  resetWith,
+  run,
+  seller,
+  tables,
+} from '../../../db-products/calls.fixture.ts'
+import type { ItemReference } from '../../../db-products/fields.ts'
+import { orderBooks } from '../../../db-products/ledger/tables.ts'
+import { orderMessage, withOwed } from '../../../db-products/orders/messages.ts'
+import { orderAt } from '../../../db-products/orders/rows.ts'
+import { sellerOrders } from '../../../db-products/orders/tables.ts'
+import { salesOfPurchaseSql } from '../../../db-products/sales/restock.ts'
+import { sales } from '../../../db-products/sales/tables.ts'
+import { letterOf } from '../../../integrations/mail/testing/letters.ts'
+import { mails } from '../../../replication/mail/rows.ts'
+import { groupVersionTable } from '../../../replication/state-machine/state-tables.ts'
+import { stateVersion } from '../../../replication/state-machine/versions.ts'
+import { type BuyersRequest, leftOf, refundForRequest } from '../../../roles/api/order-money.ts'
+import { orderBody } from '../../../roles/server/order-bodies.ts'
+
+let item: ItemReference
+
+const inVersion = (version: number) => tables.put(groupVersionTable, { one: true, version })
+
+/** A trader sells two mugs at 7.50. The shipping is 4.90 for the first, and 3.00 for the second. */
+async function sell({ version = stateVersion as number, isAtPickup = false } = {}): Promise<void> {
+  resetWith((sql) => (sql === salesOfPurchaseSql ? tables.all(sales) : []))
+  inVersion(version)
+  const legal = { name: 'Mugs Ltd', addressLines: ['1 Kiln Lane'], taxId: '', taxPpm: 0 }
+  await run({ type: 'setLegalDetails', sellerId: seller, legal: { ...legal, isTrader: true } })
+  item = await putUp({ name: 'Mug', price: 750 })
+  const zones = [{ countries: ['US'], first: 490, further: 300 }]
+  const pickup = [{ where: '', address: 'Mill Lane' }]
+  await run({ type: 'setShipping', sellerId: seller, zones, pickup })
+  const postage = [{ sender: String(seller), amount: 790 }]
+  const atPickup = { isOnlyWay: true, unitsPerBuyer: 9, unitsPerItem: 9 } as const
+  const way = isAtPickup ? { pickup: [1], atPickup } : { pickup: [] }
+  const delivery = { addressId: 'a', country: 'US', postage, ...way }
+  const purchase = { purchaseId: 'p', buyerId: buyer, currency: 'USD', delivery }
+  await run({ type: 'reserve', ...purchase, lines: [line(item, 2, 750)] })
+  const terms = { commissionPpm: 0, holdMs: 0 }
+  await run({ type: 'confirm', purchaseId: 'p', makesOrders: true, terms })
+}
+
+const message = () =>
+  orderMessage(
+    { ...withOwed(tables.all(sellerOrders)[0] ?? expect.unreachable()), parts: [] },
+    'USD',
+  )
+const shown = () => orderBody(message(), undefined)
+
+type Step = () => Promise<{ readonly ok: boolean }>
+
+const deciders = { seller: { orderId: 1, sellerId: seller }, operator: { orderId: 1 } }
+type Decider = keyof typeof deciders
+const own = { orderId: 1, buyerId: buyer }
+const mugs = (quantity: number) => (quantity > 0 ? [{ itemId: item, quantity }] : [])
+
+const ship =
+  (units = 2): Step =>
+  () =>
+    run({
+      type: 'shipOrder',
+      ...deciders.seller,
+      lines: mugs(units),
+      carrier: '',
+      trackingNumber: '',
+    })
+const cancel =
+  (units: number): Step =>
+  () =>
+    run({ type: 'cancelOrder', ...own, lines: mugs(units), reason: '' })
+const withdraw =
+  (units: number): Step =>
+  () =>
+    run({ type: 'withdrawFromOrder', ...own, lines: mugs(units) })
+const ask =
+  (units = 2, reason = 'It is chipped.'): Step =>
+  () =>
+    run({ type: 'requestReturn', ...own, lines: mugs(units), reason })
+const miss = (units = 2): Step => ask(units, NEVER_CAME)
+const change =
+  (stage: 'appealed' | 'withdrawn'): Step =>
+  () =>
+    run({ type: 'changeReturn', ...own, number: 1, stage, words: '' })
+const appeal = change('appealed')
+
+/** About the latest return. */
+function answer(
+  by: Decider,
+  stage: 'accepted' | 'refunded' | 'declined',
+  { amount = 0, withPostage }: { readonly amount?: number; readonly withPostage?: boolean } = {},
+): Step {
+  const words = stage === 'accepted' ? 'Send it to Mill Lane.' : ''
+  const fields = { stage, words, amount, restock: false, ...postageChoice(withPostage) }
+  return () =>
+    run({ type: 'answerReturn', ...deciders[by], number: shown().returns.length, ...fields })
+}
+
+const pays = (by: Decider, amount = 0): Step => answer(by, 'refunded', { amount })
+const keepsShipping = answer('seller', 'refunded', { withPostage: false })
+
+const operatorRefunds =
+  ({ shipped = 0, open = 0, amount = 0 }): Step =>
+  () => {
+    const parts = { shipped: mugs(shipped), open: mugs(open), amount, postage: 0 }
+    return run({ type: 'refundOrder', ...deciders.operator, ...parts, restock: false, remark: '' })
+  }
+
+const fails: Step = async () => {
+  const refundId = (await orderAt(1, tables)).refunds[0]?.id ?? ''
+  return await run({ type: 'closeOrderRefund', refundId, orderId: 1, failure: 'It is disputed.' })
+}
+
+const bounce =
+  (outcome: 'bounced' | 'repeated'): Step =>
+  () =>
+    run({ type: 'noteBounce', orderId: 1, bounceId: 're_1', outcome, amount: 400, text: '' })
+
+async function play(...steps: readonly Step[]): Promise<void> {
+  for (const step of steps) expect(await step()).toMatchObject({ ok: true })
+}
+
+/** Plays the steps. Returns the refund that the last one decides, and all that it mails. */
+async function endingOf(steps: readonly Step[]) {
+  await play(...steps.slice(0, -1))
+  for (const { id } of tables.all(mails)) tables.remove(mails, { id })
+  const left = leftOf(shown())
+  await play(...steps.slice(-1))
+  const told = { buyer: '', seller: '' }
+  for (const { role, cause } of tables.all(mails)) {
+    const mail = { ...cause, role, number: cause.number ?? 0, lines: [...(cause.lines ?? [])] }
+    told[role] += (await letterOf(mail, { order: message() })).text
+  }
+  return { refund: left - leftOf(shown()), ...told }
+}
+
+/** A role without a pattern gets no mail from the order. */
+type Ending = { steps: Step[]; refund: number; buyer?: RegExp; seller?: RegExp; isAtPickup?: true }
+
+const endings: Record<string, Ending> = {
+  'the buyer cancels one mug': {
+    steps: [cancel(1)],
+    refund: 1_050,
+    buyer: /The refund comes to 10\.50 USD/,
+    seller: /The refund comes to 10\.50 USD/,
+  },
+  'the operator cancels one mug, and adds an amount': {
+    steps: [operatorRefunds({ open: 1, amount: 100 })],
+    refund: 1_150,
+    buyer: /The refund comes to 11\.50 USD/,
+    seller: /The refund comes to 11\.50 USD/,
+  },
+  'the buyer asks for a return': {
+    steps: [ship(), ask()],
+    refund: 0,
+    buyer: /received your request.*2 × Mug: 15\.00 USD\n\nDo not send them before/s,
+    seller: /wants to return/,
+  },
+  'the seller refunds at once': {
+    steps: [ship(), ask(), pays('seller')],
+    refund: 1_500,
+    buyer: /You get 15\.00 USD back.*You need not send the items back/s,
+  },
+  'the seller pays a part': {
+    steps: [ship(), ask(), pays('seller', 500)],
+    refund: 500,
+    buyer: /You get 5\.00 USD back.*You keep the items.*ask the marketplace to decide/s,
+  },
+  'the seller pays a part for goods that were sent back': {
+    steps: [ship(), ask(), answer('seller', 'accepted'), pays('seller', 500)],
+    refund: 500,
+    buyer: /You get 5\.00 USD back.*You need not send anything back/s,
+  },
+  'the buyer appeals': {
+    steps: [ship(), ask(), answer('seller', 'declined'), appeal],
+    refund: 0,
+    buyer: /You have asked the marketplace to decide/,
+    seller: /The buyer has asked the marketplace to decide/,
+  },
+  'the operator adds 4.00 to 5.00': {
+    steps: [ship(), ask(), pays('seller', 500), appeal, pays('operator', 400)],
+    refund: 400,
+    buyer: /You get 4\.00 USD back\. The refunds of this order add up to 9\.00 USD.*is final/s,
+    seller: /The buyer gets 4\.00 USD back.*Once it is paid/s,
+  },
+  'the operator refunds all after a part': {
+    steps: [ship(), ask(), pays('seller', 500), appeal, pays('operator')],
+    refund: 1_000,
+    buyer: /You get 10\.00 USD back.*You need not send the items back/s,
+    seller: /The buyer gets 10\.00 USD back.*not asked to send the items back/s,
+  },
+  'the operator refunds the units of an appeal at the order': {
+    steps: [ship(), ask(), pays('seller', 500), appeal, operatorRefunds({ shipped: 2 })],
+    refund: 1_000,
+    buyer: /You get 10\.00 USD back.*You need not send the items back/s,
+    seller: /The buyer gets 10\.00 USD back/,
+  },
+  'the operator refunds two returns at once': {
+    steps: [ship(), ask(1), ask(1), operatorRefunds({ shipped: 2 })],
+    refund: 1_500,
+    buyer: /add up to 15\.00 USD/,
+    seller: /has decided to refund 15\.00 USD/,
+  },
+  'the operator declines the rest': {
+    steps: [ship(), ask(), pays('seller', 500), appeal, answer('operator', 'declined')],
+    refund: 0,
+    buyer: /has declined the rest of your return.*is final/s,
+    seller: /has declined the rest of the return/,
+  },
+  'the operator refunds a withdrawal': {
+    steps: [ship(), withdraw(2), pays('operator')],
+    refund: 2_290,
+    buyer: /You get 22\.90 USD back.*If you still have the items, send them back/s,
+    seller: /is asked to send the items back/,
+  },
+  'the operator refunds what was paid at pickup': {
+    isAtPickup: true,
+    steps: [ship(), ask(), pays('operator')],
+    refund: 1_500,
+    buyer: /You get 15\.00 USD back\. The shop hands the money back/,
+    seller: /The buyer is owed 15\.00 USD\. You were paid at pickup/,
+  },
+  'the buyer says that it never came': {
+    steps: [ship(), miss()],
+    refund: 0,
+    buyer: /Shipping: 7\.90 USD\n\nYou need not send anything back/,
+    seller: /has not received.*Shipping: 7\.90 USD/s,
+  },
+  'the seller accepts that it never came': {
+    steps: [ship(), miss(), answer('seller', 'accepted')],
+    refund: 0,
+    buyer: /You need not send anything back/,
+  },
+  'the seller refunds what never came': {
+    steps: [ship(), miss(), pays('seller')],
+    refund: 2_290,
+    buyer: /You get 22\.90 USD back/,
+  },
+  'one of two mugs never came': {
+    steps: [ship(), miss(1), pays('seller')],
+    refund: 750,
+    buyer: /^Refund approved.*You get 7\.50 USD back/s,
+  },
+  'the second mug never came either': {
+    steps: [ship(), miss(1), pays('seller'), miss(1), pays('seller')],
+    refund: 1_540,
+    buyer: /You get 15\.40 USD back/,
+  },
+  'the seller keeps the shipping of what never came': {
+    steps: [ship(), miss(), keepsShipping],
+    refund: 1_500,
+    buyer: /^Partial.*15\.00 USD back.*shipping of 7\.90 USD is not refunded.*ask the marketplace/s,
+  },
+  'the operator grants that shipping on appeal': {
+    steps: [ship(), miss(), keepsShipping, appeal, pays('operator')],
+    refund: 790,
+    buyer: /^Refund approved.*You get 7\.90 USD back/s,
+    seller: /The buyer gets 7\.90 USD back/,
+  },
+  'the operator grants it without an appeal': {
+    steps: [ship(), miss(), keepsShipping, pays('operator')],
+    refund: 790,
+    buyer: /You get 7\.90 USD back/,
+    seller: /The buyer gets 7\.90 USD back/,
+  },
+  'the buyer gives up that appeal': {
+    steps: [ship(), miss(), keepsShipping, appeal, change('withdrawn')],
+    refund: 0,
+    buyer: /You get no further refund/,
+    seller: /has withdrawn the rest of the claim/,
+  },
+  'the operator decides on a refund': {
+    steps: [ship(), operatorRefunds({ amount: 400 })],
+    refund: 400,
+    seller: /has decided to refund 4\.00 USD.*Once it is paid/s,
+  },
+  'that refund fails': {
+    steps: [ship(), operatorRefunds({ amount: 400 }), fails],
+    refund: 0,
+    buyer: /We could not pay you 4\.00 USD/,
+    seller: /We could not pay the buyer 4\.00 USD.*It is disputed.*try again/s,
+  },
+  'a refund that has come back is sent again': {
+    steps: [ship(), bounce('bounced'), bounce('repeated')],
+    refund: 0,
+    buyer: /We have sent your delayed refund of 4\.00 USD/,
+  },
+}
+
+it.each(Object.entries(endings))('what is said if %s [R12]', async (_, ending) => {
+  await sell({ isAtPickup: ending.isAtPickup === true })
+  const told = await endingOf(ending.steps)
+  expect(told.refund).toBe(ending.refund)
+  expect(told.buyer).toMatch(ending.buyer ?? /^$/)
+  expect(told.seller).toMatch(ending.seller ?? /^$/)
+  // No money has moved yet.
+  expect(told.buyer + told.seller).not.toMatch(/(has|have|was) refunded/)
+})
+
+describe('a claim for an order that never came [J25]', () => {
+  it('holds its shipping in an appeal, which the seller ends only by paying that', async () => {
+    await sell()
+    await play(ship(), miss(), keepsShipping)
+    expect(shown().returns).toMatchObject([{ mayAppeal: true, postage: { amount: 790 } }])
+    expect(tables.all(orderBooks)).toMatchObject([{ held: null }])
+    await play(appeal)
+    expect(tables.all(orderBooks)).toMatchObject([{ held: [] }])
+    expect(await keepsShipping()).toMatchObject({ code: 'NOT_RETURNABLE' })
+    await play(pays('seller'))
+    expect(shown()).toMatchObject({ refunding: { amount: 2_290 }, returns: [{ mayAppeal: false }] })
+  })
+
+  it('can be appealed if its units are refunded at the order, until the operator declines', async () => {
+    await sell()
+    const parts = { shipped: mugs(2), open: [], postage: 0, amount: 0, restock: false, remark: '' }
+    await play(ship(), miss(), () => run({ type: 'refundOrder', ...deciders.seller, ...parts }))
+    await play(appeal, answer('operator', 'declined'))
+    expect(await appeal()).toMatchObject({ code: 'NOT_RETURNABLE' })
+  })
+
+  it('is decided and mailed as in 0.5.0 until the group is upgraded', async () => {
+    await sell({ version: 24 })
+    expect(await endingOf([ship(), miss(), pays('seller')])).toEqual({
+      refund: 1_500,
+      buyer: '',
+      seller: '',
+    })
+    expect(tables.all(sellerOrders)[0]?.returns[0]).not.toHaveProperty('withPostage')
+  })
+
+  it('gets its shipping if it was made before the upgrade', async () => {
+    await sell({ version: 24 })
+    await play(ship(), miss())
+    inVersion(stateVersion)
+    expect(await endingOf([pays('seller')])).toMatchObject({ refund: 2_290 })
+  })
+})
+
+const granted: Record<BuyersRequest, (units: number) => Step[]> = {
+  cancel: (units) => [cancel(units)],
+  return: (units) => [ask(units), pays('seller')],
+  missing: (units) => [miss(units), pays('seller')],
+  withdraw: (units) => [withdraw(units), pays('seller')],
+}
+
+it.each<[BuyersRequest, number, string, Step[]]>([
+  ['cancel', 1, 'nothing', []],
+  ['cancel', 2, 'an amount', [operatorRefunds({ amount: 400 })]],
+  ['cancel', 1, 'a shipment', [ship(1)]],
+  ['return', 2, 'an amount', [ship(), operatorRefunds({ amount: 400 })]],
+  ['return', 1, 'a part for the other', [ship(), ask(1), pays('seller', 500)]],
+  ['return', 1, 'a part for the same', [ship(1), ask(1), pays('seller', 500)]],
+  ['missing', 1, 'a shipment of both', [ship()]],
+  ['missing', 2, 'a shipment of both', [ship()]],
+  ['missing', 1, 'the other is cancelled', [ship(1), cancel(1)]],
+  ['withdraw', 1, 'a shipment of both', [ship()]],
+  ['withdraw', 2, 'a shipment of one', [ship(1)]],
+])(
+  'the dialog "%s" shows what %i mugs then get, after %s [R12]',
+  async (kind, quantity, _, steps) => {
+    await sell()
+    await play(...steps)
+    const before = shown()
+    await play(...granted[kind](quantity))
+    const units = before.lines.map(({ itemId }) => ({ itemId, quantity }))
+    expect(refundForRequest(before, kind, units)).toBe(leftOf(before) - leftOf(shown()))
+  },
+)
