@@ -22,6 +22,7 @@ const forBuyers: Readonly<Record<MailKind, Partial<Mail> | null>> = {
   notice: samples.newPassword,
   standing: { ...samples.suspended, text: personal },
   purchase: {},
+  failure: {},
   refund: {},
   shipment: {},
   tracking: {},

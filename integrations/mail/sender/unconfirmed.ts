@@ -46,7 +46,7 @@ async function purchaseOf(
   { customers, products }: Groups,
   deadline: Deadline,
 ): Promise<string> {
-  if (kind === 'purchase') return about
+  if (kind === 'purchase' || kind === 'failure') return about
   if (kind === 'refund') {
     const { refund } = await customers.getRefund({ context: {}, refundId: about }, { deadline })
     return refund?.purchaseId ?? ''
