@@ -28,7 +28,7 @@ import {
   unitsRow,
 } from './content.ts'
 import { chargeText, handBackAdvice } from './decisions.ts'
-import { atDesk, inShop, orderOf } from './orders.ts'
+import { atDesk, inShop, isLate, orderOf } from './orders.ts'
 
 type Claim = { readonly order: OrderBody; readonly claim: OrderReturn }
 type Stage = Exclude<ReturnStage, 'requested'>
@@ -61,6 +61,8 @@ export async function returnMail(occasion: Occasion): Promise<Content | undefine
   const order = await orderOf(occasion)
   const claim = order.returns[occasion.mail.number - 1]
   if (claim === undefined) return undefined
+  const isAnswered = claim.state !== 'requested' || claim.stage !== undefined
+  if (isAnswered && isLate(occasion)) return undefined
   if (occasion.mail.role === 'buyer') return await receiptMail({ order, claim }, occasion)
   const kind = claim.isWithdrawal ? 'withdrawal' : neverCame(claim) ? 'missing' : 'return'
   const { subject, heading, wish, advice } = claimWords[kind]

@@ -53,8 +53,13 @@ export const inShop = ({ purchaseId }: OrderBody): Content['link'] => ({
   path: purchasePath(purchaseId),
 })
 
-export async function orderMail(occasion: Occasion): Promise<Content> {
+/** It has waited for a confirmation or for the mail server, so its reader may have acted since. */
+export const isLate = ({ mail }: Occasion): boolean => mail.problem !== ''
+
+export async function orderMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
+  const isKnown = order.state !== 'open' || order.shipments.length > 0 || order.readyAt
+  if (isKnown && isLate(occasion)) return undefined
   const { id, lines, postage, total, boughtAt } = order
   const rows: Row[] = [
     ...lines.map((line) => pricedRow(line, occasion)),

@@ -237,6 +237,29 @@ it('a buyer who enters an address after paying gets the mail of the purchase [Z1
   await mailbox.waitFor(email, 'was shipped')
 })
 
+it('a seller who confirms her address hears only of what she has yet to do [Z1]', async () => {
+  const [late, email] = [await newSeller(cluster.report), 'late@sellers.example']
+  await late.setEmail({ email, password })
+  const token = tokenIn(await mailbox.waitFor(email, 'Confirm'))
+  const customer = await newBuyer(cluster.report)
+  for (const name of ['Still open', 'Long shipped']) {
+    await customer.addToCart((await late.createItem({ ...lamp, name })).item.id, 1)
+    await customer.buy(await customer.cart(), goodCard)
+  }
+  const shipped = (await customer.listOrders()).items[0]?.id ?? 0
+  await late.shipOrder(shipped)
+  await customer.requestReturn(shipped, { reason: 'It flickers' })
+  await late.decideReturn({ orderId: shipped, number: 1 }, { state: 'declined' })
+  const waiting = async (): Promise<{ problem: string }[]> =>
+    JSON.parse((await command(cluster, 'mail', 'due', '--json')).stdout).items
+  const haveWaited = async () => (await waiting()).every(({ problem }) => problem)
+  await until(haveWaited, 'the mails wait for the confirmation', seldom)
+  await late.confirmEmail({ token })
+  await mailbox.waitFor(email, 'Still open')
+  await until(async () => (await waiting()).length === 0, 'no mail waits', seldom)
+  expect(mailbox.mails.filter(({ to }) => to === email)).toHaveLength(2)
+})
+
 describe('a code', () =>
   codeRules(
     () => cluster,
