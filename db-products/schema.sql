@@ -220,6 +220,7 @@ CREATE TABLE IF NOT EXISTS state.seller_orders (
   disputes        jsonb,
   ready_at_ms     bigint,
   pickup_wait     jsonb,
+  later_words     jsonb,
   reminded_at_ms  bigint,
   repayments      jsonb,
   at_pickup       jsonb,

@@ -243,4 +243,9 @@ export const migrations: readonly Migration[] = [
     // A pickup that is ready waits for its buyer.
     sql: 'ALTER TABLE IF EXISTS state.seller_orders ADD COLUMN pickup_wait jsonb',
   },
+  {
+    to: 30,
+    // What is written about an order from now on is hidden from no buyer.
+    sql: 'ALTER TABLE IF EXISTS state.seller_orders ADD COLUMN later_words jsonb',
+  },
 ]

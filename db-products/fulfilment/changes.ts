@@ -10,6 +10,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Units } from '../items/tables.ts'
 import { countOf } from '../items/units.ts'
 import { bookChanges, showIfEarlier } from '../ledger/orders.ts'
+import { laterWordsOf } from '../orders/later-words.ts'
 import { mailChanges } from '../orders/mails.ts'
 import { rulesOf } from '../orders/money/versions.ts'
 import { type Cancelled, orderAt, withCancellation } from '../orders/rows.ts'
@@ -34,6 +35,7 @@ export async function putOrder(
     state: stateOf(order.lines),
     has_open_return: order.returns.some(({ state }) => state === 'requested'),
     is_due: order.refunds.length > 0,
+    later_words: await laterWordsOf(order, tables),
     ...sharingOf(order),
   }
   tables.put(sellerOrders, row)

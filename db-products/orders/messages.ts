@@ -19,6 +19,7 @@ import type { Units } from '../items/tables.ts'
 import { plus, unitsBy } from '../items/units.ts'
 import { storeAt } from '../stores/shelves.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
+import { laterTexts } from './later-words.ts'
 import { amountAtPickup, asPaid, isUnpaid } from './at-pickup.ts'
 import { byLine, priceOf, sumOfAmounts } from './money/amounts.ts'
 import { mayAppeal, withPostageClaimed } from './money/claims.ts'
@@ -85,6 +86,7 @@ export type OrderView = Pick<SellerOrderRow, (typeof shownColumns)[number]> &
   > & {
     readonly parts: readonly ShownPart[]
     readonly withdrawals?: SellerOrderRow['withdrawals']
+    readonly later_words?: SellerOrderRow['later_words']
     readonly pickup_wait?: SellerOrderRow['pickup_wait']
   }
 
@@ -115,11 +117,13 @@ export async function viewOf(
   const decided = { ...view, ...columnsOf(owing, [...laterColumns, 'owed']) }
   if (!(await isGroupAt(byLineSinceVersion, tables))) return succeed(decided)
   const withdrawals = order.withdrawals && { withdrawals: order.withdrawals }
+  const words = order.later_words && { later_words: order.later_words }
   const wait = order.pickup_wait && { pickup_wait: order.pickup_wait }
   return succeed({
     ...decided,
     ...columnsOf(owing, ['repayments', 'refunding']),
     ...withdrawals,
+    ...words,
     ...wait,
   })
 }
@@ -194,6 +198,7 @@ export function orderMessage(view: OrderView, currency: string): Order__Output {
     readyAtMs: order.ready_at_ms ?? 0,
     ...waitMessage(order),
     sender: senderOfOrder(order),
+    ...(order.later_words && { laterWords: { texts: laterTexts(order) } }),
     ...(isTestMoney(order.mode) && { isTest: true }),
   }
 }
@@ -228,6 +233,7 @@ function returnMessage(one: Return, order: OrderView): OrderReturn__Output {
     amount: one.amount ?? 0,
     refundable: hasEnded ? 0 : sumOfAmounts(worthOfClaim(order, one)),
     ...(postage > 0 && { postage }),
+    ...(one.acceptedAtMs && { acceptedAtMs: one.acceptedAtMs }),
     // Partners pass no appeals on to each other.
     mayAppeal: order.origin === null && order.sharing === null && mayAppeal(order, one),
     ...(one.isWithdrawal && { isWithdrawal: true }),

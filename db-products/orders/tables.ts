@@ -324,6 +324,8 @@ export const sellerOrders = defineTable({
     pickup_wait: nullable(jsonb<PickupWait>()),
     /** When the seller was reminded to ship it, or to answer its `cancel_request`. */
     reminded_at_ms: nullable('bigint'),
+    /** The places of the texts that no reset has hidden (later-words.ts). Null: there are none. */
+    later_words: nullable(jsonb<readonly string[]>()),
     /** The latest ones, oldest first. Null: no refund has failed. */
     repayments: nullable(jsonb<readonly Repayment[]>()),
     /** Its shares of the payment provider's fees (ledger/fees.ts). Null: none is booked. */

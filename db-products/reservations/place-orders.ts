@@ -193,6 +193,7 @@ async function newOrder(
     disputes: null,
     ready_at_ms: null,
     pickup_wait: null,
+    later_words: null,
     reminded_at_ms: null,
     repayments: null,
     fees: null,

@@ -74,7 +74,8 @@ export async function readVisibleOrderBodies(
   const visible = orders.filter(({ purchaseId }) => !hidden.purchaseIds.has(purchaseId))
   const bodies = await readOrderBodies(customers, visible, deadline)
   return orders.map(
-    (order) => bodies[visible.indexOf(order)] ?? withoutWords(orderBody(order, undefined), hidden),
+    (order) =>
+      bodies[visible.indexOf(order)] ?? withoutWords(orderBody(order, undefined), order, hidden),
   )
 }
 

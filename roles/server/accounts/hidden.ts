@@ -1,10 +1,11 @@
 /**
- * What a buyer no longer sees after a reset through an unconfirmed address, because the account may
- * have passed to a stranger (db-customers/accounts/hidden.ts).
+ * What a buyer no longer sees after 0.5.0 has reset her password through an unconfirmed address,
+ * because the account may have passed to a stranger (db-customers/accounts/hidden.ts).
  */
 import type { Deadline } from '../../../common/deadline.ts'
 import { parsePurchaseId } from '../../../common/ids.ts'
 import type { Account__Output } from '../../../db-customers/api.ts'
+import type { Order__Output } from '../../../db-products/api.ts'
 import { NEVER_CAME, neverCame } from '../../api/order-progress.ts'
 import type { OrderBody } from '../../api/orders.ts'
 import { GROUP_TIME_STEP_MS } from '../claim.ts'
@@ -37,32 +38,43 @@ export async function readHidden(
   return { purchaseIds: new Set(found.ids), untilMs }
 }
 
+/** What the products group knows of when the texts of an order were written. */
+type Written = Pick<Order__Output, 'laterWords'> & {
+  readonly returns: readonly Pick<Order__Output['returns'][number], 'acceptedAtMs'>[]
+}
+
 /**
- * Without what the buyer has written in it, and the answers, which may quote that or a name. Its
- * tracking numbers go too, because a carrier's page shows where the parcel goes.
+ * Without what the buyer had written in it before the reset, and the answers until then, which may
+ * quote that or a name. Earlier tracking numbers go too, because they show where a parcel went.
  */
-export function withoutWords(order: OrderBody, { untilMs }: Hidden): OrderBody {
+export function withoutWords(order: OrderBody, written: Written, { untilMs }: Hidden): OrderBody {
   const { shipments, cancellation, returns, remarks, repayments } = order
-  const isEarlier = (at: string): boolean => Date.parse(at) <= untilMs + PRODUCTS_LEAD_MS
-  const hide = (words: string | null): string | null => words && HIDDEN_WORDS
+  const isEarlier = (at: string | number): boolean =>
+    new Date(at).getTime() <= untilMs + PRODUCTS_LEAD_MS
+  const hide = <Words extends string | null>(words: Words): Words | string =>
+    !words || written.laterWords?.texts.includes(words) ? words : HIDDEN_WORDS
   return {
     ...order,
-    shipments: shipments.map(({ former: _, ...one }) => ({ ...one, trackingNumber: null })),
+    shipments: shipments.map((one) => {
+      const { former: _, ...fields } = one
+      return isEarlier(one.shippedAt) ? { ...fields, trackingNumber: null } : one
+    }),
     ...(cancellation &&
       cancellation.by !== 'marketplace' && {
         cancellation: { ...cancellation, reason: hide(cancellation.reason) },
       }),
-    returns: returns.map((one) => {
+    returns: returns.map((one, place) => {
       if (!isEarlier(one.requestedAt)) return one
       const { appeal, verdict, answer, instructions } = one
+      const acceptedAtMs = written.returns[place]?.acceptedAtMs ?? 0
       return {
         ...one,
         // Without these words, the pages would ask to send back what never came.
         reason: neverCame(one) ? `${NEVER_CAME} ${HIDDEN_WORDS}` : HIDDEN_WORDS,
         answer: hide(answer),
-        ...(instructions && { instructions: HIDDEN_WORDS }),
-        ...(appeal && { appeal: HIDDEN_WORDS }),
-        ...(verdict && { verdict: HIDDEN_WORDS }),
+        ...(instructions && isEarlier(acceptedAtMs) && { instructions: hide(instructions) }),
+        ...(appeal && { appeal: hide(appeal) }),
+        ...(verdict && { verdict: hide(verdict) }),
       }
     }),
     ...(repayments && {
