@@ -253,6 +253,8 @@ CREATE TABLE IF NOT EXISTS state.emails (
   PRIMARY KEY (role, account_id)
 );
 CREATE INDEX IF NOT EXISTS emails_by_address ON state.emails (role, lower(address), account_id);
+CREATE INDEX IF NOT EXISTS emails_by_pending ON state.emails (role, lower(pending))
+  WHERE address IS NULL;
 
 CREATE TABLE IF NOT EXISTS state.sign_ups (
   buyer_id   bigint  PRIMARY KEY,

@@ -13,10 +13,9 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { limitsOfClient, tooMany } from '../mail/links.ts'
 import { emailKey, limitsOfCodes, takeAttempt } from '../mail/rows.ts'
-import { unprovenBuyerOf } from '../mail/sign-ups.ts'
 import { emails } from '../mail/tables.ts'
 import { createAccount } from './calls.ts'
-import { accountMessage } from './messages.ts'
+import { accountReply } from './messages.ts'
 import { type AccountView, accountView } from './outcomes.ts'
 import { type AccountRow, attempts } from './tables.ts'
 
@@ -36,7 +35,7 @@ export const codeCalls = {
     refusals: ['RATE_LIMITED'],
     shape: z.object({ email: field.email, client: field.clientLimit }),
     async apply({ email, client }, tables, groupTimeMs): Promise<Outcome<{ expiresAtMs: number }>> {
-      const limits = [...limitsOfClient(client), ...limitsOfCodes(email, client.address)]
+      const limits = [...limitsOfClient(client, 'code'), ...limitsOfCodes(email, client.address)]
       const waitMs = await takeAttempt(limits, tables, groupTimeMs)
       return waitMs > 0 ? tooMany(waitMs) : succeed({ expiresAtMs: groupTimeMs + CODE_LASTS_MS })
     },
@@ -56,10 +55,7 @@ export const codeCalls = {
     refusals: ['RATE_LIMITED'],
     shape: proven,
     apply: enterByEmail,
-    reply: ({ account, hasEarlierAccount }) => ({
-      account: accountMessage(account),
-      hasEarlierAccount,
-    }),
+    reply: accountReply,
   }),
 }
 
@@ -90,22 +86,18 @@ const lastUsedSql = `
     (SELECT stepped_at_ms FROM state.purchases WHERE buyer_id = accounts.id ORDER BY serial DESC LIMIT 1)
   ) DESC, id DESC LIMIT 1`
 
-type Entered = { readonly account: AccountView; readonly hasEarlierAccount: boolean }
-
 /** A new account has no password, so nobody else can know it. */
 async function enterByEmail(
   { email: address, username, client }: z.output<typeof proven>,
   tables: TableSession,
   groupTimeMs: number,
-): Promise<Outcome<Entered>> {
+): Promise<Outcome<AccountView>> {
   const [holder] = (await tables.select(lastUsedSql, [address])).rows as AccountRow[]
-  if (holder) return succeed({ account: accountView(holder), hasEarlierAccount: false })
+  if (holder) return succeed(accountView(holder))
   const names = { username, usernameKey: username, name: UNNAMED_BUYER }
   const wanted = { ...names, ...client, role: 'buyer', passwordHash: LOCKED_PASSWORD } as const
   const created = await createAccount(wanted, tables, groupTimeMs)
   if (!created.ok) return created
-  const account = created.value
-  tables.put(emails, { ...emailKey(account), address, pending: null, revision: 1 })
-  const hasEarlierAccount = (await unprovenBuyerOf({ address }, tables)) !== undefined
-  return succeed({ account, hasEarlierAccount })
+  tables.put(emails, { ...emailKey(created.value), address, pending: null, revision: 1 })
+  return created
 }

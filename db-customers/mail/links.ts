@@ -54,13 +54,13 @@ export const linkCalls = {
   }),
 }
 
-export function limitsOfClient({
-  address,
-  limit,
-  windowSeconds,
-}: z.output<typeof field.clientLimit>): Limit[] {
+/** Codes count apart from links, so that logins behind one IP address use up no reset. */
+export function limitsOfClient(
+  { address, limit, windowSeconds }: z.output<typeof field.clientLimit>,
+  username_key: '' | 'code' = '',
+): Limit[] {
   if (address === '' || limit === 0) return []
-  const key = { kind: 'link_asked_at_address', address, role: '', username_key: '' } as const
+  const key = { kind: 'link_asked_at_address', address, role: '', username_key } as const
   return [{ key, max: limit, windowSeconds }]
 }
 

@@ -1,6 +1,6 @@
 /**
- * Gives back an account that was stolen, or whose unproven address cannot reset it. Only an address
- * that it has had will do, so no stranger can ask.
+ * Gives back an account that was stolen, or whose buyer has never confirmed her address. Only an
+ * address that it has had will do, so no stranger can ask.
  */
 import { z } from 'zod'
 import { codesSinceVersion } from '../../common/email-codes.ts'
@@ -16,7 +16,7 @@ import { endsSessions } from '../sessions/lease.ts'
 import { removeSession, sessionsOfAccount } from '../sessions/rows.ts'
 import { formerEmailsOf } from './notices.ts'
 import { emailKey, stampOf } from './rows.ts'
-import { mailedAddress, signUpOf } from './sign-ups.ts'
+import { signUpOf } from './sign-ups.ts'
 import { emails, formerEmails, signUps } from './tables.ts'
 
 const recovery = z.object({ account: field.accountKey, email: field.email })
@@ -44,7 +44,8 @@ async function recoverAccount(
   const former = await formerEmailsOf(key, tables)
   const isRecent = await isGroupAt(codesSinceVersion, tables)
   const signUp = isRecent ? await signUpOf(before, tables) : undefined
-  const unproven = signUp && mailedAddress(before, signUp)
+  const hasHadNone = key.role === 'buyer' && before?.address === null && former.length === 0
+  const unproven = isRecent && hasHadNone ? before.pending : null
   const known = unproven ? [{ address: unproven, expires_at_ms: 0 }] : former
   const owners = known.find(({ address }) => address.toLowerCase() === wanted.toLowerCase())
   if (before === undefined || owners === undefined) {

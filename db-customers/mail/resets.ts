@@ -150,6 +150,9 @@ async function resetPassword(
   const id = await unprovenBuyerOf({ address: signUp.address, cardLast4 }, tables)
   const email = id && (await tables.get(emails, emailKey({ role: 'buyer', id })))
   if (!email) return succeed({ hasWrongDigits: true })
+  // The link works once, also if the digits have chosen another account.
+  const linked = found.value.email
+  if (id !== account.id) tables.put(emails, { ...linked, revision: linked.revision + 1 })
   const payer = await accountAt('buyer', email.account_id, tables)
   const hers = { account: payer, email, signUp: await signUpOf(email, tables) }
   return await setPassword(hers, passwordHash, tables, groupTimeMs)

@@ -62,7 +62,7 @@ export type Limit = {
 }
 
 /**
- * Strangers can sign up with any spelling of a mailbox. So the resets of such accounts count apart,
+ * In 0.5.0, strangers could sign up with any spelling of a mailbox. So the resets of such accounts count apart,
  * and cannot use up those of an account that is confirmed or has orders. The links of sign-ups count
  * apart too: `setEmail` refuses at its limit, which would tell who has just signed up.
  */
@@ -84,7 +84,7 @@ export function limitsOfMailbox(kind: Counted, address: string): Limit[] {
   ]
 }
 
-/** One client gets only half of a mailbox's codes, so a stranger cannot use up those of its owner. */
+/** One IP address gets only half of a mailbox's codes, so it cannot use up those of the owner. */
 export function limitsOfCodes(address: string, clientAddress: string): Limit[] {
   const ofClient = limitsOfMailbox('code', address).map(({ key, max, windowSeconds }) => ({
     key: { ...key, address: digestOf(key.address, clientAddress) },

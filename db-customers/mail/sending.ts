@@ -59,8 +59,12 @@ export const sendingCalls = {
 
   getContacts: query({
     callers: ['sellers', 'buyers'],
-    shape: z.object({ accounts: z.array(field.accountKey).max(500) }),
-    answer: async (request, source) => ({ contacts: await findContacts(request.accounts, source) }),
+    shape: z.object({ accounts: z.array(field.accountKey).max(500), withOthers: z.boolean() }),
+    async answer({ accounts: wanted, withOthers }, source) {
+      const contacts = await findContacts(wanted, source)
+      if (!withOthers) return { contacts }
+      return { contacts: await Promise.all(contacts.map((one) => withOtherOrders(one, source))) }
+    },
   }),
 
   /** Both groups write mails about orders, so the sender has them counted here. */
@@ -147,6 +151,24 @@ async function findContacts(
       formerEmails: former.map(({ number, address }) => ({ number, address })),
     }
   })
+}
+
+const otherOrdersSql = `
+  SELECT FROM state.emails WHERE role = 'buyer' AND account_id <> $2
+    AND (lower(address) = lower($1 COLLATE "C")
+      OR address IS NULL AND lower(pending) = lower($1 COLLATE "C"))
+    AND EXISTS (SELECT FROM state.purchases WHERE buyer_id = account_id AND state <> 'failed')
+  LIMIT 1`
+
+/** Only somebody who has proven the address learns this. */
+async function withOtherOrders(
+  contact: Contact__Output,
+  { pool }: ReadSource,
+): Promise<Contact__Output> {
+  const { account, email } = contact
+  if (account?.role !== 'BUYER' || email === '') return contact
+  const others = await selectRows(pool, 'other orders', otherOrdersSql, [email, account.id])
+  return { ...contact, hasOtherOrders: others.length > 0 }
 }
 
 async function keepMail(

@@ -43,10 +43,13 @@ const byUsernameSql = `
       coalesce((SELECT username_key FROM state.accounts WHERE role = $1 AND id = $2), '')
   ORDER BY usernames.username_key LIMIT $3`
 
-/** With the buyers who have signed up with it, because they know no username. */
+/** With the buyers who have not confirmed it, because they may know no username. */
 const byEmailSql = `
   SELECT * FROM state.accounts WHERE role = $1 AND id < $2 AND id IN (
     SELECT account_id FROM state.emails WHERE role = $1 AND lower(address) = lower($4 COLLATE "C")
+    UNION ALL
+    SELECT account_id FROM state.emails
+    WHERE role = $1 AND $1 = 'buyer' AND address IS NULL AND lower(pending) = lower($4 COLLATE "C")
     UNION ALL
     SELECT buyer_id FROM state.sign_ups WHERE $1 = 'buyer' AND lower(address) = lower($4 COLLATE "C")
   ) ORDER BY id DESC LIMIT $3`

@@ -35,7 +35,9 @@ function codePage(code: string, market: string, colour: string): Page {
     heading: `Your code is ${code}`,
     blocks: [
       says(`Enter it on the page of ${market} that has asked for it.`),
-      says(`It works once, for ${CODE_LASTS_MS / 60_000} minutes. Never tell it to anybody.`),
+      says(
+        `It works once, and expires within ${CODE_LASTS_MS / 60_000} minutes. Never tell it to anybody.`,
+      ),
     ],
     link: undefined,
     footer: 'If you have not asked for it, ignore this email. Nothing happens without the code.',

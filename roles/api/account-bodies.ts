@@ -31,6 +31,10 @@ export const email = z
       .literal(true)
       .optional()
       .meta({ description: 'The account has no password yet.' }),
+    hasOtherOrders: z.literal(true).optional().meta({
+      description:
+        'Another buyer has given `address` too, and has orders. Accounts are never merged.',
+    }),
   })
   .meta({ id: 'Email' })
 

@@ -76,10 +76,7 @@ export function createAccountClient<Account>(api: ApiClient) {
       options?: WriteOptions,
     ): Promise<EmailCodeBody> => call('POST /v1/email-codes', { ...slow, body, ...options }),
     /** Creates the account if nobody has confirmed the address. WRONG_CODE, CODE_EXPIRED. */
-    async loginWithCode(
-      body: CodeLoginRequest,
-      options?: WriteOptions,
-    ): Promise<SessionBody & { readonly hasEarlierAccount?: true | undefined }> {
+    async loginWithCode(body: CodeLoginRequest, options?: WriteOptions): Promise<SessionBody> {
       const session = await call('POST /v1/sessions/by-code', { body, ...options })
       api.token = session.token
       return session

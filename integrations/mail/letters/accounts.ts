@@ -50,7 +50,8 @@ async function whichAccount(occasion: Occasion): Promise<string> {
   return `the account that was created on ${day} at ${time?.slice(0, 5)} UTC`
 }
 
-const NEEDS_DIGITS = 'You need the last four digits of a card that has paid for one of its orders.'
+const NEEDS_DIGITS =
+  'You need the last four digits of a card that has paid for one of its orders. Without one, ask the marketplace to give you the account back.'
 
 export async function resetMail(occasion: Occasion): Promise<Content> {
   const { market, isUnconfirmed } = occasion

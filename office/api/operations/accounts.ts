@@ -61,7 +61,9 @@ export const recoverAccount = define({
   path: '/v1/accounts/{role}/{id}/recover',
   id: 'recoverAccount',
   summary: 'Give a stolen account back to one of its `formerEmails`',
-  description: 'Its sessions and its password end, and that address gets a link to set a new one.',
+  description:
+    'Its sessions and its password end, and that address gets a link to set a new one. For a ' +
+    'buyer who has never confirmed an address, give the pending one.',
   body: requests.recovery,
   problems: [...problems, 'ILLEGAL_TRANSITION'],
 })

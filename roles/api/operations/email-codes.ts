@@ -40,10 +40,6 @@ export const askForCode = defineOperation({
 })
 
 export function logInWithCode(account: ZodType<AccountBody>) {
-  const hasEarlierAccount = z.literal(true).optional().meta({
-    description:
-      'The account is new. An earlier one with orders has this address as `signedUpWith`.',
-  })
   return defineOperation({
     ...anyCall,
     path: '/v1/sessions/by-code',
@@ -56,7 +52,7 @@ export function logInWithCode(account: ZodType<AccountBody>) {
     replies: {
       201: {
         description: 'The session token and the account',
-        schema: z.object({ ...session(account).shape, hasEarlierAccount }),
+        schema: session(account),
       },
     },
     problems: ['WRONG_CODE', 'CODE_EXPIRED'],

@@ -94,8 +94,8 @@ const cardLast4 = z
   .regex(/^\d{4}$/, { error: 'must be four digits' })
   .meta({
     description:
-      'Only for an account with `signedUpWith`: of a card that has paid for one of its orders. An ' +
-      'address has five tries in all. The reset then confirms it.',
+      'Only for an account with `signedUpWith`: of a card that has paid for one of its orders. It ' +
+      'has five tries in all. The reset then confirms the address.',
     examples: ['4242'],
   })
   .optional()

@@ -80,7 +80,7 @@ function addLogin(api: Api, options: RoleOptions, view: AccountView): void {
   api.operation(operations.logInWithCode(view.schema), async ({ request, body, deadline }) => {
     const requestId = keyOf(request, '', options).requestIdFor('code')
     await spendCode({ ...body, requestId }, options, deadline)
-    const { account, hasEarlierAccount } = await options.groups.customers.enterByEmail(
+    const { account } = await options.groups.customers.enterByEmail(
       {
         // A repeat finds the account that this one has created.
         context: unkeyedContext(),
@@ -92,8 +92,7 @@ function addLogin(api: Api, options: RoleOptions, view: AccountView): void {
     )
     assert(account !== null, 'the group returns the account')
     const login = { account, checkedHash: '', stayLoggedIn: body.stayLoggedIn }
-    const session = await beginSession({ request, deadline }, login, options, view)
-    return { status: 201, body: { ...session, ...(hasEarlierAccount && { hasEarlierAccount }) } }
+    return { status: 201, body: await beginSession({ request, deadline }, login, options, view) }
   })
 }
 

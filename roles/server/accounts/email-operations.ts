@@ -35,8 +35,8 @@ async function setEmail(
     step: 'email',
     async write(proof, accountId) {
       if (email === '' && (await readContact(accountId, options, deadline))?.lacksPassword) {
-        const message = 'must be set first, or the account would have no way to log in'
-        throw new AppError('INVALID_ARGUMENT', { fields: [{ path: 'password', message }] })
+        const message = 'Set a password before you remove your address, or you could not log in'
+        throw new AppError('INVALID_ARGUMENT', { message })
       }
       return await options.groups.customers.setEmail({ ...proof, email, client }, { deadline })
     },
@@ -56,7 +56,7 @@ export async function readContact(
   { groups, sessions: { role } }: RoleOptions,
   deadline: Deadline,
 ): Promise<Contact__Output | undefined> {
-  const request = { context: {}, accounts: [{ role, id }] }
+  const request = { context: {}, accounts: [{ role, id }], withOthers: true }
   return (await groups.customers.getContacts(request, { deadline })).contacts[0]
 }
 
@@ -71,5 +71,6 @@ export async function readEmail(
     pending: contact?.pendingEmail || null,
     ...(contact?.signUpEmail && { signedUpWith: contact.signUpEmail }),
     ...(contact?.lacksPassword && { lacksPassword: true }),
+    ...(contact?.hasOtherOrders && { hasOtherOrders: true }),
   }
 }

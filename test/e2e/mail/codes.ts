@@ -24,8 +24,8 @@ export function codeRules(cluster: () => TestCluster, mailbox: () => Mailbox): v
   }
   async function enter(email: string) {
     const client = visitor()
-    const session = await client.loginWithCode({ email, ...(await getCode(email)) })
-    return Object.assign(client, { session })
+    await client.loginWithCode({ email, ...(await getCode(email)) })
+    return client
   }
   const other = (code: string): string => (code === '000000' ? '000001' : '000000')
 
@@ -62,7 +62,8 @@ export function codeRules(cluster: () => TestCluster, mailbox: () => Mailbox): v
     await stranger.setEmail({ email, password })
     const token = tokenIn(await mailbox().waitFor(email, 'Confirm'))
     const owner = await enter(email)
-    expect(owner.session.hasEarlierAccount).toBe(true)
+    expect(await owner.email()).toMatchObject({ hasOtherOrders: true })
+    expect(await stranger.email()).toEqual({ address: null, pending: email })
     expect([await idOf(unproven), await idOf(stranger)]).not.toContain(await idOf(owner))
     expect(await codeOf(owner.confirmOwnEmail({ token }))).toBe('LINK_INVALID')
 

@@ -54,6 +54,11 @@ export function codeTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await giveAddress(page)
     await press(page, /^Pay \$/)
     await see(page, 'Order confirmed')
+
+    mailbox().answer = () => undefined
+    const later = await openShop('/orders')
+    await enterWithCode(later, mailbox(), emailOf(username))
+    await see(later, 'Are orders missing?')
   })
 
   it('an account without a password sets one with a code [A9]', async () => {
@@ -93,7 +98,8 @@ export function codeTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await buyer.buy(await buyer.setDelivery({ address: inUs }), goodCard)
     await mailbox().waitFor(email, 'News')
     await enterWithCode(page, mailbox(), email)
-    await see(page, 'Your earlier orders with this address are in another account.')
+    await see(page, 'Are orders missing? Another account has ordered with')
+    await look(page, 'code-other-orders')
     await press(page, 'Log out')
     await buyer.askForPasswordReset({ usernameOrEmail: email })
     const mails = [await mailbox().waitFor(email, 'Reset'), await mailbox().waitFor(email, 'Reset')]

@@ -3,13 +3,13 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { CODE_LASTS_MS } from '../../../common/email-codes.ts'
 import { isPaused } from '../../../roles/api/api-problem.ts'
+import { newKey } from '../client-runtime.ts'
 import { Button, Field, Form, Notice } from '../components.tsx'
-import { toast } from '../frame.tsx'
 import { LegalNote } from '../legal/pages.tsx'
 import { useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
 import { stored } from '../settings.ts'
-import { fieldProblem, formProblem, problemText } from '../words.ts'
+import { fieldProblem, formProblem, hasCode, problemText } from '../words.ts'
 import { CodeField, isAboutCode, type SentCode, sendCode, typedCode } from './code.tsx'
 
 /** Leaves for the form with a password. `why` explains that no code has come. */
@@ -65,7 +65,9 @@ function AddressStep({
         onSent(await sendCode(session, typed))
       } catch (failure) {
         if (isPaused(failure) || fieldProblem(failure, 'email')) throw failure
-        onDetour({ way: 'new', email: typed, why: problemText(failure) })
+        // Whoever has asked for so many codes is probably not new here.
+        const way = hasCode(failure, 'RATE_LIMITED') ? 'known' : 'new'
+        onDetour({ way, email: typed, why: problemText(failure) })
       }
     })
   const problem = formProblem(error)
@@ -95,20 +97,19 @@ function AddressStep({
   )
 }
 
-const EARLIER_ACCOUNT =
-  'Your earlier orders with this address are in another account. To see them, log out, and log in with its password. You can reset that.'
-
 function CodeStep(props: StepProps & { readonly sent: SentCode }) {
   const { session, sent, onSent, onDetour, children } = props
   const { email } = sent
-  const { isBusy, error, run } = useAction()
+  const { isBusy, error, run } = useAction((failure) => {
+    // Otherwise the same code would be sent again after a reload.
+    if (hasCode(failure, 'CODE_EXPIRED')) onSent({ ...sent, key: newKey() })
+  })
   const enter = (text: (name: string) => string) =>
     run(async () => {
       const request = { email, ...typedCode(text), stayLoggedIn: text('stay') !== '' }
-      const begun = await session.client.loginWithCode(request)
+      const begun = await session.client.loginWithCode(request, { idempotencyKey: sent.key })
       awaited.write(undefined)
       session.begin(begun)
-      if (begun.hasEarlierAccount) toast(EARLIER_ACCOUNT, 'warning')
     })
   const problem = isAboutCode(error) ? undefined : formProblem(error)
   return (

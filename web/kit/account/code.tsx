@@ -69,7 +69,7 @@ export function CodeField({ session, email, sent, onSent, error }: CodeFieldProp
             inputMode="numeric"
             autocomplete="one-time-code"
             required
-            hint={`It works for ${CODE_LASTS_MS / 60_000} minutes.`}
+            hint={`It expires within ${CODE_LASTS_MS / 60_000} minutes.`}
             problem={problem}
           />
         </>

@@ -165,7 +165,10 @@ function CodeDialog({ session, email, onClose }: CodeDialogProps) {
   const confirm = (text: (name: string) => string) =>
     run(async () => {
       const request = { emailCode: typedCode(text) }
-      await session.call(() => session.client.confirmOwnEmail(request)).finally(noteChange)
+      const repeatable = { idempotencyKey: sent?.key }
+      await session
+        .call(() => session.client.confirmOwnEmail(request, repeatable))
+        .finally(noteChange)
       toast('Your address is confirmed.')
       onClose()
     })
@@ -185,6 +188,20 @@ function CodeDialog({ session, email, onClose }: CodeDialogProps) {
         )}
       </Form>
     </Dialog>
+  )
+}
+
+/** Accounts are never merged, so she must know where to look for orders that are missing. */
+export function OtherOrders({ session }: Props) {
+  const { value } = useEmail(session)
+  if (!value?.hasOtherOrders) return null
+  return (
+    <Notice tone="plain">
+      Are orders missing? Another account has ordered with {value.address}, too. To open it, log
+      out, and log in with its password and its username, or with this address if it has no
+      username. If you do not know the password, <a href="/account/reset">reset it</a> or ask the
+      marketplace.
+    </Notice>
   )
 }
 

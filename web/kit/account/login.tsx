@@ -51,7 +51,7 @@ export function LoginForm({ session, expectsNew, expectsKnown }: LoginProps) {
       {(way === 'known' || way === 'new') && <PasswordForm {...{ session, step, goTo }} />}
       {way === 'forgotten' && (
         <>
-          <ForgottenForm session={session} />
+          <ForgottenForm session={session} email={email} />
           <Button look="quiet" onClick={() => goTo('known')}>
             Back to login
           </Button>
@@ -91,7 +91,10 @@ function PasswordForm({ session, step: { way, email, why }, goTo }: PasswordProp
     <Form onSubmit={(text) => run(() => enter(session, text, isNew))}>
       {why && (
         <Notice tone="warning" takesFocus>
-          {why} You can go on with a username and a password instead.
+          {why}{' '}
+          {isNew
+            ? 'You can go on with a username and a password instead. That makes a new account, without any orders that you have placed before.'
+            : 'You can log in with a password instead. “Forgot your password?” also sets a first one.'}
         </Notice>
       )}
       {(why || !sendsCodes()) && (
@@ -109,7 +112,8 @@ function PasswordForm({ session, step: { way, email, why }, goTo }: PasswordProp
         autocapitalize="none"
         dir="auto"
         required
-        defaultValue={why ? '' : email}
+        key={way}
+        defaultValue={isNew ? '' : email}
         problem={fieldProblem(error, 'username')}
       />
       <Field
@@ -189,7 +193,7 @@ async function enter(
 }
 
 /** Asks for the mail with a link that resets the password. */
-export function ForgottenForm({ session }: Props) {
+export function ForgottenForm({ session, email = '' }: Props & { readonly email?: string }) {
   const [isAsked, setAsked] = useState(false)
   // The button that has led here is gone.
   useEffect(() => document.querySelector<HTMLElement>('[name=usernameOrEmail]')?.focus(), [isAsked])
@@ -208,8 +212,8 @@ export function ForgottenForm({ session }: Props) {
         takesFocus
         action={<Button onClick={() => setAsked(false)}>Ask again</Button>}
       >
-        If that account has an email address, an email is on its way. Its link works once, for an
-        hour. If none arrives, check your spam folder.
+        If that account has a confirmed address, an email is on its way. Its link works once, for an
+        hour. If none arrives, check your spam folder, or ask the marketplace.
       </Notice>
     )
   }
@@ -219,6 +223,7 @@ export function ForgottenForm({ session }: Props) {
       <Field
         label="Username or email"
         name="usernameOrEmail"
+        defaultValue={email}
         autocomplete="username"
         autocapitalize="none"
         dir="auto"

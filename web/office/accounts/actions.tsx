@@ -103,9 +103,15 @@ export function Reinstate({ account }: Props) {
   )
 }
 
+/** A buyer who has never confirmed an address has only the pending one. */
+function ownersAddresses({ role, email, pendingEmail, formerEmails }: Props['account']): string[] {
+  const hasHadNone = role === 'buyer' && !email && formerEmails.length === 0
+  return hasHadNone && pendingEmail ? [pendingEmail] : formerEmails
+}
+
 export function Recover({ account }: Props) {
   return (
-    <Opener text="Recover" icon={KeyRound} isOffered={account.formerEmails.length > 0}>
+    <Opener text="Recover" icon={KeyRound} isOffered={ownersAddresses(account).length > 0}>
       {(closing) => <RecoverDialog account={account} {...closing} />}
     </Opener>
   )
@@ -128,7 +134,8 @@ function RecoverDialog({ account, onClose }: Props & Closing) {
       {({ error }) => (
         <>
           <p>
-            For an account that was stolen. Its password and all its logins end.
+            For an account that was stolen, or that its owner cannot reset. Ask about its orders
+            first. Its password and all its logins end.
             {account.role === 'seller' && ' Have the owner check the bank account afterwards.'}
           </p>
           <Field
@@ -137,7 +144,7 @@ function RecoverDialog({ account, onClose }: Props & Closing) {
             type="email"
             autocomplete="off"
             required
-            hint={`One that the account has had: ${account.formerEmails.join(', ')}`}
+            hint={`One that the account has had: ${ownersAddresses(account).join(', ')}`}
             problem={fieldProblem(error, 'email')}
           />
         </>

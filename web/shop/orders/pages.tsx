@@ -5,7 +5,7 @@ import { useLocation } from 'preact-iso/router'
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import { NeedsAccount } from '../../kit/account.tsx'
-import { EmailHint } from '../../kit/account/email.tsx'
+import { EmailHint, OtherOrders } from '../../kit/account/email.tsx'
 import { Button, Empty, Notice } from '../../kit/components.tsx'
 import { Heading, NotFound } from '../../kit/frame.tsx'
 import { Loaded, type Loading } from '../../kit/loading.tsx'
@@ -24,6 +24,7 @@ export function OrdersPage() {
         <Heading title="Your orders">
           <a href="/addresses">Your addresses</a>
         </Heading>
+        <OtherOrders session={session} />
         <History />
       </div>
     </NeedsAccount>

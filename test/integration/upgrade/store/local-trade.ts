@@ -1,4 +1,4 @@
-/** A grocer with a local zone and a pickup, and a neighbour who signs up with her email address. */
+/** A grocer with a local zone and a pickup, and a neighbour who logs in with her email address. */
 import type { CartBody, PurchaseBody } from '../../../../buyer/api.ts'
 import { goodCard, usd } from '../../../../operations/demo/people.ts'
 import { seldom, until } from '../../../../platform/until.ts'

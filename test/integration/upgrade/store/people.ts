@@ -23,8 +23,7 @@ export async function signUp({ report }: TestCluster, role: Role, username: stri
   const send = async <Body>(method: ApiRequest['method'], path: string, body?: unknown) =>
     (await api.request<Body>({ method, path, body })).body
   const account = { username, password: oldPeople.password }
-  const byAddress = { email: username, password: account.password }
-  await send('post', '/v1/accounts', username.includes('@') ? byAddress : account)
+  await send('post', '/v1/accounts', account)
   api.token = (await send<{ token: string }>('post', '/v1/sessions', account)).token
   /** Like `send`, and keeps the answer. Later versions must give it again. */
   const keep = async <Body>(method: ApiRequest['method'], path: string, body?: unknown) => {
