@@ -25,29 +25,8 @@ rules:
     then: decline
     ifUnknown: skip
 
-  # They may use a new account for each card. But an office has many cards behind one address, too.
-  # So this fires only if three in four of them were used for very little, and only for accounts
-  # that are less than a day old.
-  - name: many cards in small purchases from one address
-    when: >
-      purchase.total < dollars(5)
-      && account.ageSeconds < 86400
-      && address.cardTotals.filter(total, total < dollars(5)).size() > 5
-      && address.cardTotals.filter(total, total < dollars(5)).size() * 4 >= address.cards * 3
-    then: decline
-    ifUnknown: skip
-
   - name: many declined cards of one account
     when: account.declinedCards > 5
-    then: decline
-    ifUnknown: skip
-
-  # Regular buyers who share an address with a thief can go on buying.
-  - name: mostly declined cards from one address
-    when: >
-      account.ageSeconds < 86400
-      && address.declinedCards > 5
-      && address.declinedCards * 4 >= address.cards * 3
     then: decline
     ifUnknown: skip
 
@@ -56,7 +35,32 @@ rules:
     then: decline
     ifUnknown: skip
 
+  # A review authorizes the card, which tells a thief whether it works. So keep all rules that
+  # decline above this line.
+
   - name: very many cards
     when: account.cards > 10
+    then: review
+    ifUnknown: skip
+
+  # Thieves may use a new account for each card. But strangers share addresses, in an office or a
+  # mobile network, so an address is only a reason for a review. These rules leave out accounts
+  # that are a day old, and those without a card, which pay at pickup.
+  - name: many cards in small purchases from one address
+    when: >
+      purchase.total < dollars(5)
+      && account.ageSeconds < 86400
+      && account.cards > 0
+      && address.cardTotals.filter(total, total < dollars(5)).size() > 5
+      && address.cardTotals.filter(total, total < dollars(5)).size() * 4 >= address.cards * 3
+    then: review
+    ifUnknown: skip
+
+  - name: mostly declined cards from one address
+    when: >
+      account.ageSeconds < 86400
+      && account.cards > 0
+      && address.declinedCards > 5
+      && address.declinedCards * 4 >= address.cards * 3
     then: review
     ifUnknown: skip

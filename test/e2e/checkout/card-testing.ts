@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { type Caller, createCaller, newSession } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
 import { goodCard, usd } from '../../../operations/demo/people.ts'
+import { command } from '../commands.ts'
 import { newSeller } from '../people.ts'
 import { cardNumber, type Market, offer } from './market.ts'
 
@@ -19,7 +20,7 @@ async function attempt(call: Caller, { token, from, itemId, card }: Attempt): Pr
   while (answer.state && !['completed', 'failed', 'review'].includes(answer.state)) {
     answer = (await call('showPurchase', following)).body
   }
-  if (answer.state !== 'completed') await call('clearCart', { token })
+  if (!['completed', 'review'].includes(answer.state)) await call('clearCart', { token })
   return answer.code ?? answer.failure?.code ?? answer.state
 }
 
@@ -28,26 +29,26 @@ export const cardTestingSettings = {
   RATE_LIMIT_FAILED_PURCHASES: '0',
 }
 
-async function callerOf({ report: { buyers } }: Market): Promise<Caller> {
+export async function callerOf({ report: { buyers } }: Market): Promise<Caller> {
   return createCaller(buyers, await readContract(buyers[0] ?? ''))
 }
 
 export function thiefRules(market: () => Market): void {
   const crowd = { thieves: 4, cardsEach: 8 }
 
-  it('stop every attempt to test cards after the fifth card [G7]', async () => {
+  it('let no thief buy with more than five cards [G7]', async () => {
     const call = await callerOf(market())
     const seller = await newSeller(market().report)
     const cheap = await Promise.all(
       [50, 100, 199, 450].map((amount) => offer(seller, { price: usd(amount), quantity: 1_000 })),
     )
-    // One thief in two makes a new account for every other card, and one in four changes its
+    // One thief in two makes a new account for each card, and one in four changes its
     // address all the time instead.
     const thieves = times(crowd.thieves).map(async (thief) => {
       const outcomes: string[] = []
       let token = ''
       for (const n of times(crowd.cardsEach)) {
-        if (n === 0 || (thief % 2 === 1 && n % 2 === 0)) token = (await newSession(call)).token
+        if (n === 0 || thief % 2 === 1) token = (await newSession(call)).token
         const from = `127.1.${thief}.${thief % 4 === 0 ? n + 1 : 1}`
         const itemId = cheap[(thief + n) % cheap.length]?.id ?? ''
         outcomes.push(
@@ -56,7 +57,11 @@ export function thiefRules(market: () => Market): void {
       }
       return outcomes.slice(5)
     })
-    const later = (await Promise.all(thieves)).flat()
-    expect(new Set(later)).toEqual(new Set(['PURCHASE_REFUSED']))
+    const later = (await Promise.all(thieves)).map((outcomes) => [...new Set(outcomes)])
+    expect(later).toEqual([['PURCHASE_REFUSED'], ['review'], ['PURCHASE_REFUSED'], ['review']])
+    const { stdout } = await command(market(), 'screening', 'list')
+    for (const id of stdout.match(/^p[\w-]{22}(?= )/gm) ?? []) {
+      await command(market(), 'screening', 'refuse', id)
+    }
   })
 }

@@ -1,11 +1,13 @@
 /** All that needs a cluster which pays at Stripe. */
 import { afterAll, beforeAll, describe } from 'vitest'
+import { needs, wholeLoopback } from '../../../platform/testing/needs.ts'
 import { terms } from '../money/books.ts'
 import { dashboardRules, feeRules } from './dashboard.ts'
 import { disputeRules } from './disputes.ts'
 import { hintRules } from './hints.ts'
 import { lostPaymentRules } from './lost-payments.ts'
 import { openStripeMarket, type StripeMarket } from './market.ts'
+import { neighbourRules } from './neighbours.ts'
 import { otherSettingsRules, purchaseRules, screenedRules } from './purchases.ts'
 import { refusalRules } from './refusals.ts'
 
@@ -30,3 +32,4 @@ describe('a refusal by Stripe', () => refusalRules(here))
 describe('screening', () => screenedRules(here))
 describe('a server with other settings', () => otherSettingsRules(here))
 describe('fees', () => feeRules(here))
+describe('the usual rules', needs(wholeLoopback), () => neighbourRules(here))
