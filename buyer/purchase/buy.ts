@@ -11,9 +11,8 @@ import { CHECKOUT_CLOSED, isReal } from '../../common/payment-state.ts'
 import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
 import type { Idempotency } from '../../platform/http/idempotency.ts'
 import { beginWaiting, delayMsOf } from '../../platform/http/limits.ts'
-import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.ts'
+import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import { TaskQueue } from '../../roles/server/accounts/task-queue.ts'
-import { AttemptCounter } from '../../roles/server/attempt-limits.ts'
 import {
   type Customers,
   type WriteContext,
@@ -21,6 +20,7 @@ import {
   writeOnce,
 } from '../../roles/server/groups.ts'
 import type { BuyerConfig } from '../config.ts'
+import { FailureLimit } from './failure-limit.ts'
 import { type ShopAddresses, shopOriginFor } from './hosted/return-url.ts'
 import { requireBoughtCart } from './same-cart.ts'
 import type { Checkout, CheckoutAnswer } from './checkout.ts'
@@ -73,18 +73,7 @@ export type BuyOptions = {
 }
 
 export function createBuy({ customers, checkout, config, serverName }: BuyOptions): Buy {
-  const { failedPurchasesPerWindow, windowSeconds } = config.rateLimits
-  // A purchase that fails costs a charge and leaves its record behind for good, but nobody pays.
-  const failures = new AttemptCounter(
-    failedPurchasesPerWindow,
-    windowSeconds,
-    'Too many purchases from this address have failed',
-  )
-  /** By buyer. Many who share an address may be too late for the same item, each of them once. */
-  const tooLate = new AddressLimiter(1 / windowSeconds, 1)
-  const isExempt = ({ state, failure, buyerId }: Purchase): boolean =>
-    (state !== 'failed' && state !== 'releasing') ||
-    (failure?.code === 'OUT_OF_STOCK' && tooLate.take(`${buyerId}`, performance.now()).waitMs === 0)
+  const failures = new FailureLimit(config.rateLimits)
   const isOnRecord = createRepeatCheck(customers)
   const arrivals = new TaskQueue(ARRIVALS.atOnce, ARRIVALS.waiting)
 
@@ -104,7 +93,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
         try {
           requireOpenCheckout(config)
           if (outage !== undefined) throw outage
-          failures.requireRoom(request)
+          await failures.requireRoom(request, () => buyerOf(customers, tokenHash, deadline))
         } catch (error) {
           // A repeat gets the first answer even now.
           if (!(await findOpened(customers, idempotency, deadline))) throw error
@@ -124,8 +113,23 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
     const delayMs = delayMsOf(order.response)
     const wanted = { open, beforeWaiting, card, claimedBy, address, delayMs, deadline }
     const answer = await checkout.run(wanted)
-    if (!answer.isRepeat && !isExempt(answer.purchase)) failures.add(address)
+    if (!answer.isRepeat) failures.note(answer.purchase, address)
     return answer
+  }
+}
+
+/** Undefined: there is no such session. */
+async function buyerOf(
+  customers: Customers,
+  tokenHash: Buffer,
+  deadline: RequestDeadline,
+): Promise<number | undefined> {
+  try {
+    const request = { context: {}, role: 'BUYER', tokenHash } as const
+    return (await customers.checkSession(request, { deadline })).account?.id
+  } catch (error) {
+    if (error instanceof AppError && error.code === 'UNAUTHENTICATED') return undefined
+    throw error
   }
 }
 

@@ -197,7 +197,7 @@ describe('limits', needs(wholeLoopback), () => {
     })
   })
 
-  it('an address whose purchases fail too often cannot buy for a while [L9]', async () => {
+  it('a buyer whose purchases fail too often must wait, but not the others at that address [L9]', async () => {
     const item = await putUp(await newSeller())
     const buyer = await newBuyer()
     await buyer.addToCart(item.id, 1)
@@ -209,6 +209,15 @@ describe('limits', needs(wholeLoopback), () => {
     }
     expect(await buy(goodCard, 'good')).toMatchObject({ status: 429 })
     expect(await buy(decliningCard, 'declined-0'), 'a repeat').toMatchObject({ status: 402 })
+    const neighbour = await newBuyer()
+    await neighbour.addToCart(item.id, 1)
+    const hers = (card: object, key: string) =>
+      post(at(cluster.report.buyers, 0), '/v1/purchases', { card }, '127.0.0.12', {
+        token: neighbour.token ?? '',
+        key,
+      })
+    expect(await hers(decliningCard, 'mistyped')).toMatchObject({ status: 402 })
+    expect(await hers(goodCard, 'corrected')).toMatchObject({ status: 201 })
     expect(await buy(goodCard, 'good', '127.0.0.13')).toMatchObject({ status: 201 })
   })
 
