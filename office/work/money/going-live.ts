@@ -31,7 +31,10 @@ export type Unclear = {
 }
 
 export type LiveReport = {
-  /** All test orders that were ever set aside, those that were open, and what they had earned. */
+  /**
+   * All test orders that were ever set aside, those that were open, and what they had earned their
+   * sellers after refunds and commission.
+   */
   readonly setAside: { readonly orders: number; readonly cancelled: number; readonly amount: Money }
   readonly unclear: readonly Unclear[]
   readonly hasMoreUnclear: boolean

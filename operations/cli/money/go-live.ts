@@ -28,8 +28,8 @@ function printReport(connection: Connection, report: work.LiveReport): void {
   const done =
     orders === 0
       ? 'It has no test orders.'
-      : `Set aside: ${counted(orders, 'test order')} with ${moneyText(connection, amount)}. ` +
-        `Cancelled, because they were open: ${cancelled}.`
+      : `Set aside: ${counted(orders, 'test order')}. Cancelled, because they were open: ${cancelled}.\n` +
+        `Test earnings taken back, after refunds and commission: ${moneyText(connection, amount)}.`
   const title = hasMoreUnclear ? 'The first that are unclear' : 'Unclear'
   const sections = [
     `The marketplace is live. ${done}`,

@@ -36,6 +36,7 @@ let variables: Readonly<Record<string, string>> = {
   PAYMENT_PROVIDER: 'mock',
   STRIPE_SECRET_KEY: '',
   PAYOUT_HOLD_DAYS: '0',
+  COMMISSION_PERCENT: '10',
   ARGON2_MEMORY_KIB: '1024',
   SESSION_IDLE_SECONDS: '86400',
 }
@@ -122,14 +123,20 @@ it('pays out only what was bought with real money [M20, M21, E9, J5]', async () 
   open.push(await buy(4, stripe))
   const lateBuyer = await cartWith(1)
   const late = await beginUnpaid(lateBuyer)
-  expect((await json<AuditReport>('audit')).money).toMatchObject({ balances: 10_000 })
+  expect((await json<AuditReport>('audit')).money).toMatchObject({
+    charged: 10_000,
+    balances: 9_000,
+  })
 
   await restartWith(stripe.live.variables)
   expect(await json<LiveReport>('go-live')).toMatchObject({
-    setAside: { orders: 4, cancelled: 2, amount: usd(10_000) },
+    setAside: { orders: 4, cancelled: 2, amount: usd(9_000) },
     unclear: [],
   })
-  expect((await agora('go-live')).stdout).toContain('Set aside: 4 test orders with 100.00 USD.')
+  expect((await agora('go-live')).stdout).toContain(
+    'Set aside: 4 test orders. Cancelled, because they were open: 2.\n' +
+      'Test earnings taken back, after refunds and commission: 90.00 USD.',
+  )
   expect((await outcomeOf(lateBuyer, late)).state).toBe('failed')
   const real = await buy(5, stripe.live)
   await seller.shipOrder(real)
@@ -141,17 +148,18 @@ it('pays out only what was bought with real money [M20, M21, E9, J5]', async () 
   expect(await seller.getOrder(open[0] ?? 0)).toMatchObject({ state: 'cancelled', isTest: true })
   expect(await seller.receipt(shipped)).toMatchObject({ isTest: true })
   expect(await seller.receipt(real)).not.toHaveProperty('isTest')
-  expect(await seller.balance()).toMatchObject({ pending: usd(0), available: usd(5_000) })
+  expect(await seller.balance()).toMatchObject({ pending: usd(0), available: usd(4_500) })
   expect(await seller.balance()).not.toHaveProperty('hasTestMoney')
   expect(stripe.live.account.books()).toMatchObject([{ captured: 5_000, refunded: 0 }])
 
   const { run } = await json<RunMadeBody>('payouts', 'run')
   await json('payouts', 'file', run.id, file)
-  expect(readFileSync(file, 'utf8')).toContain(',50.00,USD')
+  expect(readFileSync(file, 'utf8')).toContain(',45.00,USD')
   expect((await json<AuditReport>('audit')).money).toMatchObject({
     charged: 5_000,
     refunded: 0,
-    balances: 5_000,
+    balances: 4_500,
+    commission: 500,
     underWay: 0,
   })
 })
