@@ -1,51 +1,37 @@
 /** Runs a scenario. The same scenario always gives the same run. */
-import { createPaymentWatch } from '../../../buyer/purchase/hosted/watch.ts'
-import { startRecovery } from '../../../buyer/purchase/recovery.ts'
-import { purchaseIn } from '../../../buyer/purchase/services.ts'
-import { settle } from '../../../buyer/purchase/settle.ts'
-import { ANSWER_WITHIN_MS, CLAIM_SECONDS, DRIVE_WITHIN_MS } from '../../../buyer/purchase/timing.ts'
-import { Turns } from '../../../buyer/purchase/turns.ts'
-import { assert } from '../../../common/assert.ts'
-import { AppError, isRetryable } from '../../../common/errors.ts'
-import type { ItemId, PurchaseId } from '../../../common/ids.ts'
+import { ANSWER_WITHIN_MS } from '../../../buyer/purchase/timing.ts'
 import { isOpen, isRefundOpen } from '../../../common/purchase-states.ts'
 import { purchases } from '../../../db-customers/purchases/tables.ts'
 import { refunds } from '../../../db-customers/refunds/tables.ts'
-import type { AccountView } from '../../../db-customers/accounts/outcomes.ts'
-import { items } from '../../../db-products/items/tables.ts'
 import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import type { Terms } from '../../../operations/audit/equation.ts'
 import { loadSdk } from '../../../integrations/stripe/api.ts'
 import type { PlantedBug } from './bugs.ts'
-import { page } from './hosted/plan.ts'
+import { buy, recoverUntil } from './buyer-servers.ts'
+import {
+  applyEdit,
+  buyers,
+  decide,
+  fill,
+  logIn,
+  openRefund,
+  populate,
+  putIn,
+  setHidden,
+} from './commands.ts'
 import { reachedAtStripe } from './hosted/verdict.ts'
 import { closeBooks } from './money/verdict.ts'
-import { LATEST_MS, ModelServer } from './network.ts'
+import { LATEST_MS } from './network.ts'
 import { People } from './orders/people.ts'
 import { Counter } from './pickups/counter.ts'
 import { closePickups } from './pickups/verdict.ts'
-import {
-  type Cart,
-  type Edit,
-  groupOfSeller,
-  type Hiding,
-  paysAtPickup,
-  type Refund,
-  type Request,
-  reviewSeconds,
-  type Scenario,
-  serialOf,
-  tokenOf,
-} from './scenario.ts'
+import { reviewSeconds, type Scenario } from './scenario.ts'
 import { closingTimeMs } from './stores/plan.ts'
 import { type Told, verdict } from './verdict.ts'
-import { category, idOf } from './watch.ts'
 import { createWorld, faultsUntilMs, type World } from './world.ts'
 
 /** The last delayed message has arrived by then, and the 30 s of rule P12 have passed. */
 const allSettledByMs = faultsUntilMs + LATEST_MS + 30_000
-const sellerId = 1
-const buyers = 3
 
 export type Run = {
   readonly problems: readonly string[]
@@ -149,47 +135,6 @@ async function resultOf(world: World, told: readonly Told[]): Promise<Run> {
   return { problems, endings, answers, claims, reached, paid, repaid, terms: closed.terms }
 }
 
-function turnsOf(server: ModelServer, { scenario, watch, portsFrom }: World): Turns {
-  const report = (id: string, error: unknown): void => {
-    if (!(error instanceof AppError)) watch.complain(`${id} was not served: ${error}`)
-  }
-  const { queueMax } = scenario
-  return new Turns({
-    ports: portsFrom(server),
-    atOnce: 2,
-    queueMax,
-    claimedBy: server.name,
-    report,
-  })
-}
-
-const purchasesOf = ({ customers }: World, index: number) =>
-  customers.tables.all(purchases).filter(({ id }) => id.startsWith(`p-${index}-`))
-
-async function decide(world: World, index: number, { approve }: { approve: boolean }) {
-  for (const { id } of purchasesOf(world, index)) {
-    const purchaseId = id as PurchaseId
-    await world.customers.apply({ type: 'decideReview', purchaseId, approve, note: '' })
-  }
-}
-
-/** May be refused: the purchase need not be completed, or have that many units left. */
-async function openRefund(world: World, index: number, refund: Refund & { n: number }) {
-  const all = purchasesOf(world, index)
-  const purchase = all.find(({ state }) => state === 'completed') ?? all[0]
-  if (purchase === undefined) return
-  const { n, units: quantity, restock } = refund
-  const lines = quantity === 0 ? [] : [{ itemId: purchase.lines[0]?.itemId as ItemId, quantity }]
-  await world.customers.apply({
-    type: 'openRefund',
-    refundId: `r-${index}-${n}` as PurchaseId,
-    purchaseId: purchase.id as PurchaseId,
-    sellerId: quantity === 0 ? 0 : sellerId,
-    lines,
-    restock,
-  })
-}
-
 /** A refund that has met a 500 at Stripe waits for a day, unless Stripe carries it out. */
 function planRepairs({ payers, network: { time }, customers }: World): void {
   if (payers === undefined) return
@@ -202,36 +147,6 @@ function planRepairs({ payers, network: { time }, customers }: World): void {
     time.after(9_100, look)
   }
   time.after(faultsUntilMs + LATEST_MS, look)
-}
-
-/** A server that runs recovery. One second after it has died, a new one starts. */
-function recoverUntil(diesAfter: number, world: World): void {
-  const { network, watch, portsFrom, payers, scenario } = world
-  const report = (id: string, error: unknown): void => {
-    if (!(error instanceof AppError)) watch.complain(`${id} was not recovered: ${error}`)
-  }
-  const begin = (server: ModelServer): void => {
-    const own = { ports: portsFrom(server), claimedBy: server.name, report }
-    startRecovery({
-      ...own,
-      turns: turnsOf(server, world),
-      watch: payers && createPaymentWatch({ ...own, turn: { index: 0, count: 1 } }),
-      onError: (error) => watch.complain(`recovery: ${error}`),
-    })
-  }
-  const first = new ModelServer('recovery', network.time, diesAfter)
-  begin(first)
-  const restart = (): void => {
-    if (first.isAlive) {
-      network.time.after(1_000, restart)
-      return
-    }
-    // Nobody else refunds, and no request is late. So this may as well have taken a day.
-    const isAlone = scenario.recovering.length === 1 && scenario.mishapRate === 0
-    if (isAlone) payers?.stripe.account.forgetKeys()
-    begin(new ModelServer('recovery-again', network.time))
-  }
-  restart()
 }
 
 /** Runs up to `untilMs`, or until all purchases have ended and no message can change anything. */
@@ -256,146 +171,5 @@ async function untilSettled(world: World, arePeopleDone: () => boolean, untilMs:
       tables.all(purchases).every(({ state }) => !isOpen(state)) &&
       tables.all(refunds).every(({ state }) => !isRefundOpen(state))
     if (isOver || atMs === untilMs) return
-  }
-}
-
-/** Creates items and accounts. Returns the ids of the accounts. */
-async function populate(world: World, scenario: Scenario): Promise<number[]> {
-  for (const { quantity, price, sellerId = 1, isPerishable } of scenario.items) {
-    await world.groups[groupOfSeller(scenario, sellerId) - 1]?.apply({
-      type: 'createItem',
-      sellerId,
-      name: 'thing',
-      category,
-      keywords: [],
-      condition: 'new',
-      ...(isPerishable && { details: { exemption: 'perishable' } }),
-      price,
-      quantity,
-    })
-  }
-  const ids: number[] = []
-  for (let n = 0; n < buyers; n += 1) {
-    const username = `buyer${n}`
-    const outcome = await world.customers.apply({
-      type: 'createAccount',
-      role: 'buyer',
-      username,
-      usernameKey: username,
-      name: username,
-      passwordHash: '$argon2id$',
-      address: '',
-      limit: 0,
-      windowSeconds: 60,
-      tier: scenario.tiers[n],
-    })
-    assert(outcome.ok, 'an account is created')
-    ids.push((outcome.value as AccountView).id)
-  }
-  return ids
-}
-
-async function logIn({ customers }: World, index: number, accountId: number): Promise<void> {
-  const tokenHash = tokenOf(index).toString('hex')
-  const session = { role: 'buyer', accountId, tokenHash, idleTimeoutSeconds: 300 } as const
-  await customers.apply({ type: 'createSession', ...session, hasBase: true })
-}
-
-async function fill(world: World, index: number, { lines, isSaved }: Cart): Promise<void> {
-  for (const { item, quantity } of lines)
-    await putIn(world, index, serialOf(world.scenario, item), quantity)
-  const tokenHash = tokenOf(index).toString('hex')
-  if (isSaved) await world.customers.apply({ type: 'saveCart', tokenHash })
-}
-
-/** Adds an item at its current price. May be refused. */
-async function putIn(world: World, index: number, serial: number, quantity: number) {
-  const item = world.owners.all(items).find((row) => row.serial === serial)
-  if (item === undefined) return
-  await world.customers.apply({
-    type: 'addToCart',
-    tokenHash: tokenOf(index).toString('hex'),
-    itemId: idOf(serial) as ItemId,
-    quantity,
-    price: { amount: item.price, currency: world.currency.currency },
-    available: item.quantity,
-  })
-}
-
-async function applyEdit({ products }: World, { item, what, by }: Edit): Promise<void> {
-  const row = products.tables.all(items).find(({ serial }) => serial === item + 1)
-  if (row === undefined) return
-  const about = { sellerId, item: { category, serial: row.serial }, ifVersion: 0 }
-  await products.apply(
-    what === 'units'
-      ? { type: 'changeUnits', ...about, change: by }
-      : { type: 'changePrice', ...about, price: Math.max(1, row.price + by) },
-  )
-}
-
-async function setHidden({ products, network }: World, what: Hiding['what'], isHidden: boolean) {
-  const revision = 1 + Math.floor(network.time.nowMs())
-  await products.apply(
-    what === 'seller'
-      ? { type: 'setSellerStanding', sellerId, isSuspended: isHidden, revision }
-      : { type: 'setItemHidden', item: { category, serial: what + 1 }, isHidden, reason: 'A fake' },
-  )
-}
-
-/** A copy's first request may overtake its login, and any request the choice of a pickup. */
-const refusals = [
-  'CART_EMPTY',
-  'PURCHASE_IN_PROGRESS',
-  'UNAUTHENTICATED',
-  'QUANTITY_LIMIT',
-  'UNDELIVERABLE',
-]
-
-const card = { name: 'A', number: '4242424242424242', expiration: '12/99', securityCode: '123' }
-
-type Buying = { readonly index: number; readonly n: number; readonly request: Request }
-
-/** Does what a buyer server does for POST /v1/purchases. */
-async function buy(world: World, { index, n, request }: Buying, told: Told[]): Promise<void> {
-  const purchaseId = `p-${index}-${request.key}`
-  const { diesAfter, stall } = request
-  const server = new ModelServer(`buyer-${index}-${n}`, world.network.time, diesAfter, stall)
-  const claimedBy = server.name
-  const opening = {
-    context: { requestId: `open-${purchaseId}`, fingerprint: '', keepForADay: true },
-    tokenHash: tokenOf(index),
-    purchaseId,
-    claimedBy,
-    claimSeconds: CLAIM_SECONDS,
-  }
-  const turns = turnsOf(server, world)
-  const { busyForMs } = request
-  const queue = busyForMs === undefined ? undefined : { max: world.scenario.queueMax }
-  const answerBy = { atUnixMs: server.nowMs() + ANSWER_WITHIN_MS }
-  try {
-    const [customers, by] = [world.customersFrom(server), { deadline: answerBy }]
-    const { hosted } = world.scenario
-    const isAtPickup = paysAtPickup(world.scenario, purchaseId)
-    const open = () => {
-      if (isAtPickup) return customers.openPickupPurchase({ ...opening, mode: 'test' }, by)
-      return hosted
-        ? customers.openHostedPurchase({ ...opening, ...page, unitsMax: hosted.unitsMax }, by)
-        : customers.openPurchase({ ...opening, cardLast4: '4242', cardTag: '4242aa' }, by)
-    }
-    const settled = await settle({
-      purchase: purchaseIn(await open()),
-      claimedBy,
-      card: hosted || isAtPickup ? undefined : card,
-      permit: { queue, end: () => undefined },
-      ports: { ...world.portsFrom(server), hasDied: async () => request.suspectsFirst === true },
-      report: () => undefined,
-      deadline: { atUnixMs: server.nowMs() + DRIVE_WITHIN_MS, requestId: claimedBy },
-    })
-    if (settled?.state === 'queued') void server.sleep(busyForMs ?? 0).then(() => turns.notice())
-    if (settled) told.push({ purchaseId, code: settled.failure?.code ?? settled.state })
-  } catch (error) {
-    if (!(error instanceof AppError)) throw error
-    // The purchase was not opened, or it is not known whether it was.
-    if (!refusals.includes(error.code) && !isRetryable(error)) throw error
   }
 }
