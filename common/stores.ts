@@ -149,6 +149,8 @@ export type TillOrder = Part & {
   readonly fromSeller?: readonly OrderLine[] | undefined
   /** The buyer pays this at the first hand-over, for the whole order. Missing: it is paid. */
   readonly toPay?: Money | undefined
+  /** It is not real, so it has no `toPay`. A demo marks none, because all of it is for trying. */
+  readonly isTest?: true | undefined
 }
 
 /** Where an accepted order goes. It is never part of an update, which tills keep for long. */

@@ -11,7 +11,7 @@
  * | paid           | the bank has paid it                             | the payout             |
  * | bounced        | it has come back                                 | the payout             |
  * | cancelled      | it was never sent                                | the payout             |
- * | adjustment     | the operator adds or takes money                 |                        |
+ * | adjustment     | by the operator, or for a till's late cash       |                        |
  * | counter        | a till sells, or takes back                      | store/number of report |
  * | on_account     | a business gets an order through a portal        | the reservation        |
  * | earlier_refund | a sale from before the ledger is refunded        | the purchase           |

@@ -25,7 +25,10 @@ export const entries: View = {
   },
 }
 
-/** A lost payment that the operator keeps has no order, so its commission is only in the ledger. */
+/**
+ * No order has booked a lost payment that the operator keeps, or the cash that a till reports too
+ * late. So their commission is only in the ledger.
+ */
 const commissionWithoutOrder = sumOf(
   "(change ->> 'commission')::bigint",
   `state.ledger WHERE seller_id = asked.key AND order_id IS NULL

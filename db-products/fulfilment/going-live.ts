@@ -122,7 +122,7 @@ type UnclearEntry = EntryRow & { readonly is_open: boolean }
 
 function unclearEntry(entry: UnclearEntry): UnsortedMoney__Output {
   const { id, seller_id: sellerId, reference, at_ms: atMs, note, is_open: isOpen } = entry
-  const { adjusted, inTransit, paidIn } = allOf(entry.change)
+  const { adjusted, inTransit, paidIn, commission } = allOf(entry.change)
   // The operator decides about a seller's payment as about an adjustment.
   const kind = entry.kind === 'payment' ? 'adjustment' : entry.kind
   return {
@@ -133,7 +133,8 @@ function unclearEntry(entry: UnclearEntry): UnsortedMoney__Output {
     atMs,
     note,
     isOpen,
-    amount: adjusted + inTransit + paidIn,
+    // The adjustment for a till's cash has nothing but commission.
+    amount: adjusted + inTransit + paidIn || 0 - commission,
   }
 }
 

@@ -1,10 +1,16 @@
 /**
  * Books all that a till has taken at a hand-over (T26). Usually its order does that. But an offline
  * till does not hear that the order was ended or paid elsewhere, and a restore may have lost the
- * order. What is left of the money then becomes a sale at the counter.
+ * order. What is left of the money then becomes a sale at the counter, which bears the commission.
  */
+import { isTestMoney } from '../../common/ledger/modes.ts'
+import { shareOf, WHOLE_PPM } from '../../common/ledger/rates.ts'
+import { sumOf } from '../../common/ledger/shares.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { itemAt } from '../items/tables.ts'
+import { book, findPayee } from '../ledger/book.ts'
+import { isLive } from '../ledger/live.ts'
 import { amountAtPickup, isUnpaid } from '../orders/at-pickup.ts'
 import { orderAt } from '../orders/rows.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
@@ -60,4 +66,42 @@ export async function receiptFor(
   if (left <= 0) return lines
   const name = `Also paid for order ${number}`
   return [...lines, { ...first, name, quantity: 1, price: left, isUnbooked: true }]
+}
+
+/** Log entries from before this version take no commission at a counter. */
+const commissionSinceVersion = 30
+
+type Receipt = {
+  readonly store_id: number
+  readonly lines: readonly ReceiptLine[]
+  /** The marketplace's rate. It counts if a restore has lost the order, and with it its own. */
+  readonly usualPpm: number
+}
+
+/**
+ * Charges the commission on the receipt that receiptFor() has made. The order has no books for this
+ * money, so it is an adjustment, as for a lost payment.
+ */
+export async function takeCommission(
+  { number, order }: Cash,
+  { store_id, lines, usualPpm }: Receipt,
+  tables: TableSession,
+): Promise<void> {
+  if (lines.length === 0 || !(await isGroupAt(commissionSinceVersion, tables))) return
+  if (isTestMoney(order?.mode) && (await isLive(tables))) return
+  const { seller_id } = await storeAt(store_id, tables)
+  const ppm =
+    order?.at_pickup?.commissionPpm ??
+    (await findPayee(seller_id, tables)).commission_ppm ??
+    usualPpm
+  // A buyer who has also paid at the desk gets that back, and the order has borne its commission.
+  const paidTwice = order && !isUnpaid(order) ? amountAtPickup(order) : 0
+  const goods = lines.map(({ price, quantity, isUnbooked }) =>
+    isUnbooked ? Math.max(0, price - paidTwice) : price * quantity,
+  )
+  const commission = sumOf(goods.map((amount) => shareOf(amount, ppm, WHOLE_PPM)))
+  if (commission === 0) return
+  const note = `Commission on what a till has taken for order ${number}`
+  const change = { commission, available: -commission }
+  await book({ seller_id, kind: 'adjustment', note, change }, tables)
 }

@@ -2,6 +2,8 @@ import { expect, it } from 'vitest'
 import { showOffer, type Whole } from './messages.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
 
+const demo = { currency: 'USD' }
+
 const part: StoreOrderRow = {
   id: 15,
   order_id: 12,
@@ -26,26 +28,27 @@ function asking(serial: number, quantity: number): Whole {
     pickup: null,
     at_pickup: null,
     is_restored: false,
+    mode: 'live',
     cancel_request,
   }
 }
 
 it('a till is asked to cancel only if giving up its part would grant something', () => {
-  expect(showOffer(part, asking(1, 3), [], 'USD').cancelRequest).toBe('all')
-  expect(showOffer(part, asking(1, 1), [], 'USD').cancelRequest).toBe('some')
-  expect(showOffer(part, asking(2, 1), [], 'USD').cancelRequest).toBeUndefined()
+  expect(showOffer(part, asking(1, 3), [], demo).cancelRequest).toBe('all')
+  expect(showOffer(part, asking(1, 1), [], demo).cancelRequest).toBe('some')
+  expect(showOffer(part, asking(2, 1), [], demo).cancelRequest).toBeUndefined()
   expect(
-    showOffer({ ...part, state: 'offered' }, asking(1, 1), [], 'USD').cancelRequest,
+    showOffer({ ...part, state: 'offered' }, asking(1, 1), [], demo).cancelRequest,
   ).toBeUndefined()
   expect(
-    showOffer(part, { ...asking(1, 1), is_restored: true }, [], 'USD').cancelRequest,
+    showOffer(part, { ...asking(1, 1), is_restored: true }, [], demo).cancelRequest,
   ).toBeUndefined()
 })
 
 it('a till is not asked what its seller must answer [J21]', () => {
   const cancel_request = { lines: [{ serial: 1, quantity: 2 }], reason: '', askedAtMs: 1 }
   expect(
-    showOffer(part, { ...asking(1, 2), cancel_request }, [], 'USD').cancelRequest,
+    showOffer(part, { ...asking(1, 2), cancel_request }, [], demo).cancelRequest,
   ).toBeUndefined()
 })
 
@@ -59,8 +62,26 @@ it('a till hears what the buyer of a pickup gets from elsewhere', () => {
   const whole = { ...shipped, pickup: { storeId: 3, name: 'Main Street', where: '' } }
   const mug = { itemId: '2-2', name: 'Mug', quantity: 1 }
   expect(
-    showOffer(part, whole, [part, { ...part, id: 16, order_id: 16 }], 'USD').fromSeller,
+    showOffer(part, whole, [part, { ...part, id: 16, order_id: 16 }], demo).fromSeller,
   ).toEqual([{ itemId: '2-1', name: 'Lamp', quantity: 2 }, mug])
-  expect(showOffer(part, whole, [part, { ...part, id: 16 }], 'USD').fromSeller).toEqual([mug])
-  expect(showOffer(part, shipped, [part], 'USD').fromSeller).toBeUndefined()
+  expect(showOffer(part, whole, [part, { ...part, id: 16 }], demo).fromSeller).toEqual([mug])
+  expect(showOffer(part, shipped, [part], demo).fromSeller).toBeUndefined()
 })
+
+it.each([
+  ['test', true, { isTest: true }],
+  ['set_aside', true, { isTest: true }],
+  ['live', true, { toPay: { amount: 400, currency: 'USD' } }],
+  ['test', false, { toPay: { amount: 400, currency: 'USD' } }],
+] as const)(
+  'an unpaid order of the mode %s, if public is %s, has %j [T26]',
+  (mode, isPublic, told) => {
+    const counts = { quantity: 2, shipped: 0, cancelled: 0, returned: 0, refunded: 0 }
+    const lines = [
+      { ...counts, category: 2, serial: 1, name: 'Lamp', sku: '', price: 200, sale: 1 },
+    ]
+    const whole = { ...asking(2, 1), lines, mode, at_pickup: { commissionPpm: 0 } }
+    const { isTest, toPay } = showOffer(part, whole, [part], { ...demo, isPublic })
+    expect({ isTest, toPay }).toEqual(told)
+  },
+)

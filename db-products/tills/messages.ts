@@ -1,8 +1,10 @@
 /** Shelves and parts of orders as a till sees them. The shapes are in common/stores.ts. */
 import { itemId } from '../../common/ids.ts'
+import { isTestMoney } from '../../common/ledger/modes.ts'
 import { unitsIn } from '../../common/money.ts'
 import { openUnits } from '../../common/orders/orders.ts'
 import type { OrderLine, TillOrder, TillShelf, TillUpdate } from '../../common/stores.ts'
+import type { Context } from '../declare.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { atMost, countOf, plus } from '../items/units.ts'
 import { amountAtPickup, isUnpaid } from '../orders/at-pickup.ts'
@@ -36,7 +38,7 @@ const NEVER_MS = Date.UTC(9999, 11, 31)
 /** What a till needs of the order that it has a part of. Only a pickup has its lines. */
 export type Whole = Pick<
   SellerOrderRow,
-  'id' | 'lines' | 'address_id' | 'pickup' | 'at_pickup' | 'cancel_request' | 'is_restored'
+  'id' | 'lines' | 'address_id' | 'pickup' | 'at_pickup' | 'cancel_request' | 'is_restored' | 'mode'
 >
 
 /** The open units of an order that none of these parts has. */
@@ -87,12 +89,19 @@ export function updateJson(update: TillUpdate | null): string {
   return JSON.stringify({ ...update, orders })
 }
 
+export type Marketplace = Pick<Context, 'currency' | 'isPublic'>
+
+function showPayment(whole: Whole, { currency, isPublic }: Marketplace): Partial<TillOrder> {
+  if (isPublic && isTestMoney(whole.mode)) return { isTest: true }
+  return isUnpaid(whole) ? { toPay: { amount: amountAtPickup(whole), currency } } : {}
+}
+
 /** `atStore`: all parts that its store has. */
 export function showOffer(
   order: StoreOrderRow,
   whole: Whole | undefined,
   atStore: readonly StoreOrderRow[],
-  currency: string,
+  marketplace: Marketplace,
 ): TillOrder {
   const { id, offer, due_at_ms } = order
   return {
@@ -104,6 +113,6 @@ export function showOffer(
     answerBy: order.state === 'accepted' ? null : timeOf(due_at_ms ?? NEVER_MS),
     ...(isRestored(order) && { isRestored: true }),
     ...(whole && showWhole(order, whole, atStore)),
-    ...(whole && isUnpaid(whole) && { toPay: { amount: amountAtPickup(whole), currency } }),
+    ...(whole && showPayment(whole, marketplace)),
   }
 }

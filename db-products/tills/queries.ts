@@ -14,7 +14,14 @@ import { query } from '../declare.ts'
 import { oneTillSinceVersion, storeOfTill, tillsStore } from '../stores/access.ts'
 import { timeOf } from '../stores/messages.ts'
 import { type StoreOrderRow, type StoreRow, stores } from '../stores/tables.ts'
-import { type ShelfWithItem, showOffer, showShelf, updateJson, type Whole } from './messages.ts'
+import {
+  type Marketplace,
+  type ShelfWithItem,
+  showOffer,
+  showShelf,
+  updateJson,
+  type Whole,
+} from './messages.ts'
 
 /** Recording that a till is there is an ordered write, so it is not done at each of its calls. */
 const TOUCH_AFTER_MS = 8_000
@@ -33,9 +40,10 @@ export const tillQueries = {
       position: counted,
       inParts: z.boolean().optional(),
     }),
-    async answer(request, source, { currency, groupTimeMs }) {
+    async answer(request, source, { currency, isPublic, groupTimeMs }) {
       const store = await findTill(source, request)
-      const { news: update, hasMore } = await readUpdate(source, store, { ...request, currency })
+      const wanted = { ...request, marketplace: { currency, isPublic } }
+      const { news: update, hasMore } = await readUpdate(source, store, wanted)
       const needsTouch =
         groupTimeMs() - (store.heard_at_ms ?? 0) >= TOUCH_AFTER_MS ||
         (!!request.tillId && (await awaitsTill(store, source)))
@@ -105,7 +113,7 @@ const updateSql = `
        AND ($2 > 0 OR NOT item.is_removed OR own + online + promised > 0)) AS changed,
     parts.open,
     (SELECT coalesce(json_agg(whole), '[]') FROM (
-       SELECT id, address_id, pickup, at_pickup, cancel_request, is_restored,
+       SELECT id, address_id, pickup, at_pickup, cancel_request, is_restored, mode,
          CASE WHEN pickup IS NULL THEN '[]' ELSE lines END AS lines
        FROM state.seller_orders WHERE id = ANY (parts.order_ids)
      ) AS whole) AS wholes
@@ -122,7 +130,7 @@ const updateSql = `
   WHERE store.id = $1`
 
 type Wanted = Pick<TillUpdate, 'epoch' | 'position'> & {
-  readonly currency: string
+  readonly marketplace: Marketplace
   readonly inParts?: boolean | undefined
 }
 
@@ -130,7 +138,7 @@ type Wanted = Pick<TillUpdate, 'epoch' | 'position'> & {
 async function readUpdate(
   source: ReadSource,
   store: StoreRow,
-  { currency, inParts, ...known }: Wanted,
+  { marketplace, inParts, ...known }: Wanted,
 ): Promise<{ readonly news: TillUpdate | null; readonly hasMore: boolean }> {
   const [{ epoch = 0 } = {}] = await findRows(source, extent, [theOne])
   const since = known.epoch === epoch && known.position <= store.position ? known.position : 0
@@ -148,10 +156,10 @@ async function readUpdate(
     lastReport: now.last_report,
     countRound: now.count_round,
     isWhole: since === 0,
-    shelves: now.changed.map((shelf) => showShelf(shelf, currency)),
+    shelves: now.changed.map((shelf) => showShelf(shelf, marketplace.currency)),
     orders: hasMore
       ? []
-      : now.open.map((part) => showOffer(part, wholeOf(part, now), now.open, currency)),
+      : now.open.map((part) => showOffer(part, wholeOf(part, now), now.open, marketplace)),
   }
   return { news: update, hasMore }
 }

@@ -10,7 +10,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { lastNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { command } from '../declare.ts'
+import { command, type Context as GroupContext } from '../declare.ts'
 import * as field from '../fields.ts'
 import { dropUnaccepted, grantDecided } from '../fulfilment/ask-stores.ts'
 import { grantRequest } from '../fulfilment/cancel.ts'
@@ -37,7 +37,7 @@ import {
   storeOrders,
   stores,
 } from '../stores/tables.ts'
-import { cashOf, receiptFor } from './cash.ts'
+import { cashOf, receiptFor, takeCommission } from './cash.ts'
 import { count, takeOff } from './counting.ts'
 import { takeReturn } from './returns.ts'
 
@@ -79,6 +79,12 @@ const reportsOfTill = tillsStore.extend({
   inSteps: unlessEmpty(z.literal(true)),
 })
 
+/** `commissionPpm`: the marketplace's rate. Missing before version 30. */
+type Reports = z.output<typeof reportsOfTill> & { readonly commissionPpm?: number }
+
+const reportsWithRate = ({ terms }: GroupContext) =>
+  reportsOfTill.transform((fields): Reports => ({ ...fields, commissionPpm: terms.commissionPpm }))
+
 export const reportCalls = {
   /** Without reports, it only says that the till is there. */
   takeReports: command('takeReports', {
@@ -87,7 +93,7 @@ export const reportCalls = {
     callers: ['sellers', 'buyers'],
     route: 'store',
     refusals: ['UNAUTHENTICATED'],
-    shape: reportsOfTill,
+    shape: reportsWithRate,
     costlyFor({ storeId, reports: received }) {
       // An answer has no lines, but moves those of its order.
       const hasAnswer = received.some(({ order }) => order !== null)
@@ -116,13 +122,14 @@ type Context = {
   readonly tables: TableSession
   readonly groupTimeMs: number
   readonly notesPlaces: boolean
+  readonly usualPpm: number
   /** The orders that these reports have taken away from the store. */
   readonly withdrawn: Set<number>
 }
 
 /** `left`: so many reports at the end are not taken. One void alone can move a hundred items. */
 async function takeReports(
-  command: z.output<typeof reportsOfTill>,
+  command: Reports,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<{ readonly left?: number }>> {
@@ -138,7 +145,8 @@ async function takeReports(
   )
   const step = await Step.begin(tables)
   const withdrawn = new Set<number>()
-  const context: Context = { store_id: id, tables: step, groupTimeMs, notesPlaces, withdrawn }
+  const rules = { notesPlaces, usualPpm: command.commissionPpm ?? 0 }
+  const context: Context = { store_id: id, tables: step, groupTimeMs, withdrawn, ...rules }
   let left = received.length
   for (const report of received) {
     if (inSteps && step.isFull) break
@@ -296,7 +304,7 @@ async function answer(report: Report, context: Context): Promise<void> {
  * it has taken money for them. Returns the lines of the receipt for that money (cash.ts).
  */
 async function handOver(report: Report, named: Lines, context: Context): Promise<Lines> {
-  const { store_id, tables } = context
+  const { store_id, tables, usualPpm } = context
   const { paid, order: part } = report
   const hasCash = paid && part && (await isGroupAt(oneTillSinceVersion, tables))
   const cash = hasCash && (await cashOf({ paid, partId: part.id, store_id }, tables))
@@ -307,6 +315,7 @@ async function handOver(report: Report, named: Lines, context: Context): Promise
   )
   const [first] = named
   const sold = cash && first ? await receiptFor(cash, { loose, first }, tables) : []
+  if (cash) await takeCommission(cash, { store_id, lines: sold, usualPpm }, tables)
   const paidFor = sold.filter(({ isUnbooked }) => !isUnbooked)
   for (const { serial, quantity } of paidFor) {
     await takeOff({ store_id, serial }, { units: quantity, by: 'paid hand-over' }, context)

@@ -252,6 +252,10 @@ export const tillAnswer = z.object({
           toPay: money
             .meta({ description: 'Take this at the hand-over. It is for the whole order.' })
             .optional(),
+          isTest: z
+            .literal(true)
+            .meta({ description: 'A test order: take no money, and let no goods leave.' })
+            .optional(),
         }),
       ),
     })

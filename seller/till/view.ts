@@ -84,11 +84,14 @@ function placeOf(order: ShownOrder): readonly [string, ...string[]] {
   ]
 }
 
+export const testOrderText = 'This is a test order. Take no money, and let no goods leave.'
+
 /** What the cashier takes at the hand-over. Undefined: it is shipped, and so paid online. */
 export function paymentText(
-  { toPay, fromSeller, delivery }: FloorOrder,
+  { toPay, fromSeller, delivery, isTest }: FloorOrder,
   moneyText: (money: Money) => string,
 ): string | undefined {
+  if (isTest) return testOrderText
   if (toPay === undefined) return delivery === 'pickup' ? 'It is paid. Take no money.' : undefined
   const rest = fromSeller ? ' That includes what comes from the seller.' : ''
   return `Take ${moneyText(toPay)} from the buyer.${rest}`

@@ -68,7 +68,7 @@ function Destination({ order }: { readonly order: ShownOrder }) {
           <bdi key={line}>{line}</bdi>
         ))}
       </p>
-      {payment && <p class={order.toPay ? 'to-pay' : 'muted'}>{payment}</p>}
+      {payment && <p class={order.toPay || order.isTest ? 'to-pay' : 'muted'}>{payment}</p>}
       {rest && <Notice tone="warning">{rest}</Notice>}
     </>
   )

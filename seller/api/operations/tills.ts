@@ -14,6 +14,7 @@ const aboutReports = `Send the key of the store as \`Authorization: Bearer …\`
 - If an order has a \`cancelRequest\` and has not left, report \`give-up\` and have its units put back. What the buyer still wants is offered again. A \`hand-over\` declines the request.
 - Also report \`give-up\` if a sale or a count has taken an order's units, \`give-back\` for units that the seller has recalled, and \`start\` after losing the disk.
 - If an order has \`toPay\`, take that from the buyer, and report it as \`paid\` with the \`hand-over\`. Its other parts are then paid, too.
+- If an order has \`isTest\`, tell the cashier. It has no \`toPay\`, and no goods are to leave for it.
 - For a pickup, tell the buyer of the units in \`fromSeller\`, which this store does not hand over.
 - Units that vanish from \`orders\` were cancelled, shipped by the seller or passed on. Tell the cashier.
 - A request has at most ${storeLimits.lines} lines and 256 KiB.

@@ -21,6 +21,7 @@ import {
   restoredWarning,
   restText,
   type ShownOrder,
+  testOrderText,
 } from '../view.ts'
 import { type Context, catchUp, linesText, refresh, sayNeeds } from './context.ts'
 
@@ -42,7 +43,7 @@ const restLines = (order: FloorOrder): string[] => [restText(order, oneLine) ?? 
 function paymentLines(order: FloorOrder, { currencyDecimals }: Context): string[] {
   const text = paymentText(order, (money) => formatMoney(money, currencyDecimals))
   if (text === undefined) return []
-  return [order.toPay ? styled('stdout', 'bold', text) : text]
+  return [order.toPay || order.isTest ? styled('stdout', 'bold', text) : text]
 }
 
 function destinationText(order: ShownOrder, context: Context): string {
@@ -123,7 +124,9 @@ function handedOverText(order: FloorOrder, context: Context): string {
   const toTake = paid
     ? [`${paid} is recorded as paid. If you have not taken it yet, do so now.`]
     : []
-  return [handed, ...toTake, ...restLines(order)].join('\n')
+  return [handed, ...toTake, ...(order.isTest ? [testOrderText] : []), ...restLines(order)].join(
+    '\n',
+  )
 }
 
 /** Throws ORDER_NOT_FOUND if it was too late. */
@@ -163,7 +166,7 @@ export function newAlerts(context: Context, said: Set<string>): string[] {
   for (const { id } of facts.notices) said.add(id)
   const named = offers.map(
     (order) =>
-      `New order ${orderNumber(order)}: ${linesText(order)}. ` +
+      `New ${order.isTest ? 'test ' : ''}order ${orderNumber(order)}: ${linesText(order)}. ` +
       `Refuse it, or: ${context.typed(`accept ${order.id}`)}`,
   )
   const when = notices.some(isToPutBack) ? 'When that is done' : 'To hear no more of it'

@@ -32,6 +32,7 @@ type Calls = {
 export type Group = Awaited<ReturnType<typeof openGroup>>
 
 type Options = Partial<Record<'number' | 'version' | 'stored', number>> & {
+  isPublic?: boolean
   /** Gets each batch of the log. */
   applied?: (batch: unknown, position: unknown) => Promise<unknown> | undefined
 }
@@ -39,7 +40,7 @@ type Options = Partial<Record<'number' | 'version' | 'stored', number>> & {
 /** `stored`: it has the stored data of that version, and is only for queries. */
 export async function openGroup(
   postgres: Postgres,
-  { number = 1, version = stateVersion, stored = 0, applied }: Options = {},
+  { number = 1, version = stateVersion, stored = 0, isPublic, applied }: Options = {},
 ) {
   const client = await emptiedDatabase(postgres, `ledger${number}`)
   onTestFinished(() => client.end())
@@ -47,7 +48,7 @@ export async function openGroup(
   const application = productsApplication('USD', number)
   const machine = await SqlStateMachine.open(client, application)
   const terms = { commissionPpm: 100_000, holdMs: HOLD_MS }
-  const context = { currency: 'USD', terms, groupTimeMs: () => nowMs } as never
+  const context = { currency: 'USD', terms, isPublic, groupTimeMs: () => nowMs } as never
   const source = { pool: client, rows: noCommittedRows } as never
   let [index, nowMs, purchases] = [0, 1_700_000_000_000, 0]
   /** How far group time is ahead of the clock, which shows `nowMs`. */

@@ -20,6 +20,7 @@ import { testMoneyPaid } from '../../../operations/audit/checks/modes.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import { recordsSql } from '../../../replication/audit/views.ts'
 import { bank, type Group, HOLD_MS } from './group.ts'
+import { atPickup, openBakery } from './pickups.ts'
 
 const withKey = (secretKey: string) => ({ paymentProvider: 'stripe', stripe: { secretKey } })
 const settings = {
@@ -331,6 +332,32 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
       expect(await audited(group)).toEqual(found)
     },
   )
+
+  it("the commission on a till's late cash passes the audit, and can be set aside [T26, M22]", async () => {
+    const group = await open()
+    const { call } = officeOf(group)
+    const { own, reserve, report, rows } = await openBakery(group, 2)
+    await group.calls.confirm({ purchaseId: await reserve({ atPickup }), mode: 'test' })
+    await report('accept')
+    const [order] = await rows('SELECT id::int, offer::int FROM state.store_orders')
+    await group.calls.cancelOrder({ ...own, lines: [], reason: '', force: true })
+    const lines = [1, 2].map((serial) => ({ itemId: `3-${serial}`, quantity: 2, price: 0 }))
+    const handOver = { number: 2, id: 'handover', atMs: 0, kind: 'hand-over', position: 0 }
+    const reports = [{ ...handOver, lines, order, paid: 2_000 }]
+    await group.calls.takeReports({ storeId: 1, keyHash: 'a'.repeat(64), reports })
+    expect(await group.totals()).toMatchObject({
+      atCounter: 2_000,
+      commission: 200,
+      available: -200,
+    })
+    expect(await audited(group)).toEqual([])
+
+    await group.pass(10_000)
+    expect((await goLive(call('live'))).unclear).toMatchObject([{ amount: { amount: -200 } }])
+    await decideUnclear(call('live'), 'all', 'test')
+    expect(await group.totals()).toMatchObject({ commission: 0, available: 0 })
+    expect(await audited(group)).toEqual([])
+  })
 
   it('an unclear payout that is cancelled needs no decision [M22]', async () => {
     const group = await open()

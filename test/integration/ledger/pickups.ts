@@ -11,7 +11,7 @@ const [loaf, jam] = ['3-1', '3-2']
 const refused = { code: 'ILLEGAL_TRANSITION' }
 
 /** Nine loaves at 4.00, which are perishable, and nine jars at 6.00. `inStore`: so many of each. */
-async function openBakery(group: Group, inStore?: number) {
+export async function openBakery(group: Group, inStore?: number) {
   const { apply, calls, client } = group
   const rows = async (sql: string) => (await client.query(sql)).rows
   const item = { type: 'createItem', sellerId, category: 3, keywords: [], condition: 'new' }
@@ -79,7 +79,7 @@ async function openBakery(group: Group, inStore?: number) {
   }
 }
 
-const atPickup = { isOnlyWay: true, unitsPerBuyer: 9, unitsPerItem: 9 }
+export const atPickup = { isOnlyWay: true, unitsPerBuyer: 9, unitsPerItem: 9 }
 const overdue = ['buyer ready', 'buyer pickup reminded', 'seller pickup overdue']
 
 export function pickupTests(open: (options?: object) => Promise<Group>): void {
@@ -93,6 +93,21 @@ export function pickupTests(open: (options?: object) => Promise<Group>): void {
     expect(await bakery.stage()).toBe('overdue')
     return { ...group, ...bakery }
   }
+
+  it.each([
+    ['test', { isTest: true }],
+    ['live', { toPay: { amount: 2_000, currency: 'USD' } }],
+  ] as const)(
+    'the till of a public marketplace hears of a %s order: %j [T26]',
+    async (mode, told) => {
+      const group = await open({ isPublic: true })
+      const { reserve } = await openBakery(group, 2)
+      await group.calls.confirm({ purchaseId: await reserve({ atPickup }), mode })
+      const { json } = await group.calls.getTillNews({ storeId, keyHash, epoch: 0, position: 0 })
+      const [{ isTest, toPay }] = JSON.parse(json).orders
+      expect({ isTest, toPay }).toEqual(told)
+    },
+  )
 
   it('the buyer is reminded, and only then can the seller end it [J50, J51]', async () => {
     const group = await open()

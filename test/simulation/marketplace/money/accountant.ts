@@ -16,12 +16,18 @@ import {
   payouts,
 } from '../../../../db-products/ledger/tables.ts'
 import { type SellerOrderRow, sellerOrders } from '../../../../db-products/orders/tables.ts'
+import {
+  type ReportRow,
+  reports,
+  storeOrders,
+  stores,
+} from '../../../../db-products/stores/tables.ts'
 import type { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import { groupTimeTable } from '../../../../replication/state-machine/state-tables.ts'
 import { areSame } from '../audit.ts'
 import { type Apply, upgrade } from '../group.ts'
 import { Cashbook, type Cause } from '../pickups/cashbook.ts'
-import { expectedWorth, type Facts, sumOf, type Worth } from './expected.ts'
+import { expectedWorth, type Facts, portion, sumOf, type Worth } from './expected.ts'
 import type { MoneyPlan } from './plan.ts'
 
 type Payout = { readonly amount: number; state: PayoutState }
@@ -31,6 +37,8 @@ class Seller {
   taxPpm = 0
   adjusted = 0
   paidIn = 0
+  /** On cash that a till has reported too late for its order. */
+  lateCommission = 0
   /** As it must be since the last comparison. */
   available = 0
   /** One was entered, and no payout has bounced since. The story always enters the same. */
@@ -80,7 +88,9 @@ export class Accountant {
       await this.moveTime(tables, atMs)
       // Time has cancelled what no store could deliver.
       for (const order of tables.all(sellerOrders)) this.#noteCash({ type: 'time' }, order)
+      const known = body.type === 'takeReports' ? tables.all(reports) : []
       const outcome = await apply(body, tables, atMs)
+      if (body.type === 'takeReports') this.#noteLateCash(body, known, tables)
       this.#note(body, outcome, tables)
       for (const order of tables.all(sellerOrders)) {
         this.#noteOrder(order, { isEarlier, atMs })
@@ -143,6 +153,33 @@ export class Accountant {
     if (body.state === 'bounced') seller.hasAccount = false
   }
 
+  /** T26. Call it before the cashbooks follow the command. `known`: the reports before it. */
+  #noteLateCash(
+    { storeId: store_id, reports: sent }: CommandNamed<'takeReports'>,
+    known: readonly ReportRow[],
+    tables: MemoryTables,
+  ): void {
+    for (const { number, id, paid, order: part } of sent) {
+      const isKnown = known.some((one) => one.store_id === store_id && one.id === id)
+      if (!paid || !part || isKnown) continue
+      const sellerId = tables.find(stores, { id: store_id })?.seller_id ?? HOUSE_SELLER
+      const seller = this.seller(sellerId)
+      const orderId = tables.find(storeOrders, { id: part.id })?.order_id ?? 0
+      const { commissionPpm = this.#rateOf(sellerId) } = this.facts.get(orderId) ?? {}
+      const paidTwice = this.cashbooks.get(orderId)?.paid ?? 0
+      for (const line of tables.find(reports, { store_id, number, id })?.sold ?? []) {
+        const goods = line.price * line.quantity - (line.isUnbooked ? paidTwice : 0)
+        seller.lateCommission += portion(Math.max(0, goods), commissionPpm, 1_000_000)
+      }
+      if (seller.lateCommission > 0) this.reached.add('commission on late cash')
+    }
+  }
+
+  #rateOf(sellerId: number): number {
+    const { commissionPpm = this.#plan.terms.commissionPpm } = this.seller(sellerId)
+    return sellerId === HOUSE_SELLER ? 0 : commissionPpm
+  }
+
   /** J34. */
   #notePayment({ sellerId, amount }: CommandNamed<'recordSellerPayment'>, isTaken: boolean): void {
     const seller = this.seller(sellerId)
@@ -166,9 +203,8 @@ export class Accountant {
     const { id, seller_id, shipments } = order
     const { terms } = this.#plan
     if (!this.#orders.has(id) && seller_id !== null && !isEarlier) {
-      const { commissionPpm: rate = terms.commissionPpm, taxPpm } = this.seller(seller_id)
-      const commissionPpm = seller_id === HOUSE_SELLER ? 0 : rate
-      this.facts.set(id, { commissionPpm, taxPpm, heldUntilMs: [] })
+      const { taxPpm } = this.seller(seller_id)
+      this.facts.set(id, { commissionPpm: this.#rateOf(seller_id), taxPpm, heldUntilMs: [] })
       if (order.at_pickup) this.cashbooks.set(id, new Cashbook(order, this.reached))
     }
     this.#orders.add(id)
@@ -210,12 +246,12 @@ export class Accountant {
     const seller = this.seller(seller_id)
     const totals = allOf(tables.find(balances, { seller_id })?.totals)
     const { released, goods, postage, commission, atPickup } = worth
-    const { adjusted, paidIn } = seller
+    const { adjusted, paidIn, lateCommission } = seller
     const [inTransit, paidOut] = [seller.inPayouts('open'), seller.inPayouts('paid')]
-    const available = released + adjusted + paidIn - inTransit - paidOut
+    const available = released + adjusted + paidIn - lateCommission - inTransit - paidOut
     const pending = goods + postage - commission - released - atPickup
     seller.available = available
-    const earned = { goods, postage, commission, adjusted }
+    const earned = { goods, postage, commission: commission + lateCommission, adjusted }
     const wanted = { ...earned, inTransit, paidOut, pending, available, atPickup, paidIn }
     const has = (name: keyof typeof totals): string =>
       `${when}, seller ${seller_id} has ${totals[name]} as ${name}`

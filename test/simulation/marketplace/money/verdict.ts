@@ -92,7 +92,9 @@ function expectedTerms(business: Business, tables: Owners, closing: Closing): Te
     )
   const soldToPartners = paidFor((row) => partnerOfReservation(row.purchase_id) !== undefined)
   const ownItems = grossOf(orders.filter(({ seller_id }) => seller_id === HOUSE_SELLER))
-  const { commission } = accountant.worthOf(orders)
+  const commission =
+    accountant.worthOf(orders).commission +
+    sumOf(tables.all(balances), (one) => accountant.seller(one.seller_id).lateCommission)
   const adjusted = sumOf(tables.all(balances), (one) => accountant.seller(one.seller_id).adjusted)
   const paidIn = sumOf(tables.all(balances), (one) => accountant.seller(one.seller_id).paidIn)
   const paidOut = sumOf([...operators.bank.values()], ({ fate, amount }) =>

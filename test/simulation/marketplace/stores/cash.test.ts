@@ -1,6 +1,7 @@
 /** Orders that are paid at a till, which may report that long after they have ended. */
 import * as fc from 'fast-check'
 import { beforeEach, expect, it } from 'vitest'
+import type { Mode } from '../../../../common/ledger/modes.ts'
 import type { ProductsCommand } from '../../../../db-products/calls.ts'
 import { balances } from '../../../../db-products/ledger/tables.ts'
 import { sellerOrders } from '../../../../db-products/orders/tables.ts'
@@ -8,6 +9,8 @@ import { showReceipt } from '../../../../db-products/stores/messages.ts'
 import { reports, shelves } from '../../../../db-products/stores/tables.ts'
 import { dayOf, takingsOf } from '../../../../seller/till/takings.ts'
 import type { Till } from '../../../../seller/till/till.ts'
+import { paymentText } from '../../../../seller/till/view.ts'
+import { groupVersionTable } from '../../../../replication/state-machine/state-tables.ts'
 import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
 import { Refusal, Street } from './street.ts'
 
@@ -16,20 +19,22 @@ let lamp: Awaited<ReturnType<Street['putUp']>>
 let till: Till
 
 /** A lamp costs 200. Of ten, four are in the warehouse. */
-async function openShop(): Promise<void> {
-  street = new Street()
+async function openShop(options?: { isPublic: boolean }): Promise<void> {
+  street = new Street(options)
   await street.upgrade()
   lamp = await street.putUp('Lamp')
   till = await street.openStore(lamp, { own: 3, online: 3 })
   await street.offerPickup(till, { takesPayment: true })
 }
 
-beforeEach(openShop)
+beforeEach(() => openShop())
 
 const atPickup = { isOnlyWay: false, unitsPerBuyer: 99, unitsPerItem: 99 }
 
-async function accepted(units: number): Promise<number> {
-  const orderId = await street.order(till, lamp, units, { atPickup })
+/** Its commission is 10 %. The marketplace's rate has since become 12.5 %. */
+async function accepted(units: number, mode: Mode = 'live'): Promise<number> {
+  const terms = { commissionPpm: 100_000, holdMs: 0 }
+  const orderId = await street.order(till, lamp, units, { atPickup }, { terms, mode })
   await street.hear(till)
   for (const part of till.books.floor.orders.values()) till.answer('accept', part)
   await street.hear(till)
@@ -48,6 +53,13 @@ const force = (orderId: number, units = 0) =>
 function booked(): { readonly atPickup: number; readonly atCounter: number } {
   const { atPickup = 0, atCounter = 0 } = street.tables.all(balances)[0]?.totals ?? {}
   return { atPickup, atCounter }
+}
+
+/** The seller owes all of it. */
+function commission(): number {
+  const { commission = 0, available = 0 } = street.tables.all(balances)[0]?.totals ?? {}
+  expect(commission + available).toBe(0)
+  return commission
 }
 
 const receiptLines = (): string[] =>
@@ -83,6 +95,7 @@ it('cash for an order that has ended is a sale at the price of the order, once [
   await street.answer(1, till.ask().request)
   await street.hear(till)
   expect(booked()).toEqual({ atPickup: 0, atCounter: 400 })
+  expect(commission()).toBe(40)
   expect(receiptLines()).toEqual(['2 × Lamp at 200'])
   expect(street.summary()).toEqual(['2 cancelled'])
   expect(street.tables.all(shelves)).toMatchObject([{ own: 3, online: 1, sold: 2, corrected: 0 }])
@@ -94,6 +107,44 @@ it('the order books what is left of it, and the counter the rest [T26]', async (
   await force(id, 1)
   await street.hear(till)
   expect(booked()).toEqual({ atPickup: 400, atCounter: 200 })
+  expect(commission()).toBe(60)
+})
+
+it('cash for cancelled units from the warehouse bears the commission, too [T26]', async () => {
+  const id = await accepted(5)
+  till.answer('hand-over', { id })
+  await force(id)
+  await street.hear(till)
+  expect(receiptLines()).toEqual(['3 × Lamp at 200', `1 × Also paid for order ${id} at 400`])
+  expect(commission()).toBe(100)
+})
+
+it('a log entry of version 29 takes no commission at the counter', async () => {
+  const id = await accepted(2)
+  till.answer('hand-over', { id })
+  await force(id)
+  street.tables.put(groupVersionTable, { one: true, version: 29 })
+  await street.hear(till)
+  expect([booked().atCounter, commission()]).toEqual([400, 0])
+})
+
+it("a demo's test order bears no commission once the marketplace is live [M21]", async () => {
+  const id = await accepted(2, 'test')
+  till.answer('hand-over', { id })
+  await force(id)
+  await street.order(till, lamp, 1, { atPickup }, { mode: 'live' })
+  await street.hear(till)
+  expect([booked().atCounter, commission()]).toEqual([400, 0])
+})
+
+it('the till of a public marketplace takes no money for a test order [T25, T26]', async () => {
+  await openShop({ isPublic: true })
+  const order = till.answer('hand-over', { id: await accepted(2, 'test') })
+  expect(paymentText(order, String)).toMatch(/test order\. Take no money/)
+  await street.hear(till)
+  const today = dayOf(till.books.keptReports().at(-1)?.atMs ?? 0)
+  expect(takingsOf(till.books, today).pickups.count).toBe(0)
+  expect(street.summary()).toEqual(['2 delivered by 1'])
 })
 
 it('money that the buyer has paid twice shows on a receipt [T26]', async () => {
@@ -102,6 +153,7 @@ it('money that the buyer has paid twice shows on a receipt [T26]', async () => {
   await asSeller('shipOrder', id, 1)
   await street.hear(till)
   expect(booked()).toEqual({ atPickup: 800, atCounter: 800 })
+  expect(commission(), 'only once').toBe(80)
   expect(receiptLines()).toEqual([`1 × Also paid for order ${id} at 800`])
   expect(street.summary()).toEqual(['3 delivered by 1', '1 delivered'])
 })
@@ -121,6 +173,7 @@ it.each([
   await street.hear(till)
   await street.hear(till)
   expect(booked()).toEqual(wanted)
+  expect(commission()).toBe(how.startsWith('lacks') ? 50 : 40)
   expect(street.tables.all(shelves)).toMatchObject([{ own: 3, online: 1, promised: 0 }])
 })
 

@@ -45,9 +45,15 @@ export class Refusal extends Error {}
 export class Street {
   /** That of the group. Below that of the code, an upgrade is under way. */
   version = stateVersion
+  readonly #isPublic: boolean
   #nowMs = 1_700_000_000_000
-  #group = this.#newGroup()
+  #group: Group<ProductsCommand>
   #history: (() => Promise<unknown>)[] = []
+
+  constructor({ isPublic = false } = {}) {
+    this.#isPublic = isPublic
+    this.#group = this.#newGroup()
+  }
 
   get tables(): Group<ProductsCommand>['tables'] {
     return this.#group.tables
@@ -102,12 +108,13 @@ export class Street {
     { category, serial }: Item,
     quantity: number,
     more: object = {},
+    sale: object = {},
   ): Promise<number> {
     const purchaseId = `p${this.#history.length}`
     const lines = [{ item: { category, serial }, quantity, ceiling: 200 }]
     const delivery = { addressId: '', country: '', pickup: [storeOf(till)], postage: [], ...more }
     await this.must({ type: 'reserve', purchaseId, buyerId: 1, currency: 'USD', lines, delivery })
-    await this.must({ type: 'confirm', purchaseId, makesOrders: true })
+    await this.must({ type: 'confirm', purchaseId, makesOrders: true, ...sale })
     return this.tables.all(sellerOrders).find((one) => one.purchase_id === purchaseId)?.id ?? 0
   }
 
@@ -222,7 +229,8 @@ export class Street {
       },
       answers: productsAnswers,
       groupTimeMs: () => this.#nowMs,
-      service: (parts) => productsService(parts, { currency: 'USD', terms: saleTerms }),
+      service: (parts) =>
+        productsService(parts, { currency: 'USD', terms: saleTerms, isPublic: this.#isPublic }),
       complain: (problem) => expect.fail(problem),
     })
     group.tables.put(extent, { ...theOne, epoch: this.#nowMs, first: 1, last: 0, characters: 0 })
