@@ -2,6 +2,7 @@
  * Postal addresses. They are taken as people write them: only the country has a form, because no
  * rule for the other fields holds in all countries.
  */
+import { layoutOf } from './address-layouts.ts'
 import { countryName, UNKNOWN_COUNTRY } from './countries.ts'
 
 export type Address = {
@@ -49,30 +50,20 @@ export function addressIn(fields: Address): Address {
   }
 }
 
-/** In these countries, the postal code follows the city and the region. */
-const codeComesLast: ReadonlySet<string> = new Set(
-  'AU BD CA GB GG HK ID IE IM IN JE JP KR MT NG NZ PH PK PR SG TH TW US VN ZA'.split(' '),
-)
-
-/** In their own scripts, these go from the largest place to the name. In Latin letters they do not. */
-const largestComesFirst: ReadonlySet<string> = new Set(['CN', 'HK', 'JP', 'KR', 'TW'])
-const eastAsianLetter = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/u
-
-const spaced = (...words: readonly (string | undefined)[]): string =>
-  words.filter(Boolean).join(' ')
-
-function linesAtHome(address: Address): (string | undefined)[] {
-  const { name, line1, line2, city, region, postalCode, country } = address
-  if (largestComesFirst.has(country) && eastAsianLetter.test(city + line1)) {
-    const lines = [spaced(region, city), line1, line2, name]
-    return country === 'KR' ? [...lines, postalCode] : [postalCode, ...lines]
-  }
-  const place = codeComesLast.has(country) ? [city, region, postalCode] : [postalCode, city, region]
-  return [name, line1, line2, spaced(...place)]
-}
-
-/** As on an envelope. The name is not always the first line. */
+/** As on an envelope, in the order of its country. The name is not always the first line. */
 export function addressLines(address: Address): string[] {
-  const last = address.country === UNKNOWN_COUNTRY ? '' : countryName(address.country)
-  return [...linesAtHome(address), last].flatMap((line) => line || [])
+  const { name, line1, line2, city, region, postalCode, country } = address
+  const street = line2 ? `${line1}\n${line2}` : line1
+  const fields: Readonly<Record<string, string | undefined>> = {
+    N: name,
+    A: street,
+    C: city,
+    S: region,
+    Z: postalCode,
+  }
+  const lines = layoutOf(country, city + line1)
+    .split('/')
+    .map((letters) => [...letters].flatMap((letter) => fields[letter] || []).join(' '))
+  const last = country === UNKNOWN_COUNTRY ? '' : countryName(country)
+  return [...lines, last].flatMap((line) => line.split('\n')).filter(Boolean)
 }

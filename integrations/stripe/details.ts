@@ -1,5 +1,7 @@
 /** All that Stripe knows of one payment, for the operator. Agora stores none of it. */
 import type Stripe from 'stripe'
+import { addressLines } from '../../common/orders/address.ts'
+import { UNKNOWN_COUNTRY } from '../../common/orders/countries.ts'
 import { fromStripe } from './amounts.ts'
 import { type Api, pageAfter, unavailable } from './api.ts'
 import { stateOfDispute } from './disputes.ts'
@@ -69,9 +71,15 @@ async function disputesOf(api: Api, intentId: string): Promise<Stripe.Dispute[]>
 
 function addressIn({ collected_information }: Session): string[] {
   const { name, address } = collected_information?.shipping_details ?? {}
-  const { line1, line2, postal_code, city, state, country } = address ?? {}
-  const town = [postal_code, city, state].filter(Boolean).join(' ')
-  return [name, line1, line2, town, country].flatMap((line) => line || [])
+  return addressLines({
+    name: name ?? '',
+    line1: address?.line1 ?? '',
+    line2: address?.line2 ?? '',
+    city: address?.city ?? '',
+    region: address?.state ?? '',
+    postalCode: address?.postal_code ?? '',
+    country: address?.country || UNKNOWN_COUNTRY,
+  })
 }
 
 async function descriptionOf(api: Api, { id }: Session): Promise<string> {
