@@ -6,10 +6,9 @@
  * An owner is one of our products groups, or a partner. The first group has the copies of the
  * partners' items. Its reservation says which partners to ask, and records that they must be told.
  */
-import { z } from 'zod'
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { modeOfPayment } from '../../common/ledger/modes.ts'
-import { formatMoney } from '../../common/money.ts'
 import { type Delivery, usualPickupRules } from '../../common/orders/shipping.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
 import type { PartnerOwners } from '../../integrations/consortium/consortium.ts'
@@ -19,6 +18,7 @@ import { moneyOf } from '../../roles/server/wire.ts'
 import { refundsAt } from '../refunds/owners.ts'
 import type { Reservations, Reserved, ReserveRequest } from './ports.ts'
 import { type AddressOf, withPostcode } from './postcodes.ts'
+import { refusalText } from './refused-lines.ts'
 import { idempotentStep } from './services.ts'
 import { Silence } from './silence.ts'
 
@@ -56,6 +56,17 @@ export function reservations(
         return await call(at(number), own)
       }),
     )
+  /** Empty if a group does not answer. `local`: what its replica has, which may be older. */
+  const itemsOf = async (
+    lines: readonly { readonly itemId: string }[],
+    context: { readonly local?: true },
+    deadline: Deadline,
+  ) => {
+    const lists = await atEach(lines, (group, own) =>
+      group.getItems({ context, ids: own.map(({ itemId }) => itemId) }, { deadline }),
+    ).catch(() => [])
+    return lists.flatMap((list) => list.items)
+  }
   const settle =
     (step: 'confirm' | 'release'): Reservations['confirm'] =>
     async ({ id: purchaseId, lines, checkout }, deadline) => {
@@ -86,11 +97,7 @@ export function reservations(
     outageOfAll: () => silence.outageOfAll(),
     async seemInStock({ lines }, ofPurchase) {
       const deadline = { ...ofPurchase, atUnixMs: Date.now() + HINT_WITHIN_MS }
-      const lists = await atEach(lines, (group, own) => {
-        const request = { context: { local: true }, ids: own.map(({ itemId }) => itemId) }
-        return group.getItems(request, { deadline })
-      }).catch(() => [])
-      const items = lists.flatMap((list) => list.items)
+      const items = await itemsOf(lines, { local: true }, deadline)
       const leftOf = (itemId: string) => items.find(({ id }) => id === itemId)?.quantity ?? Infinity
       return lines.every(({ itemId, quantity }) => leftOf(itemId) >= quantity)
     },
@@ -119,8 +126,15 @@ export function reservations(
         const reply = await silence.watch(group, reserveAt(group, own))
         othersMayHold = true
         return await heldByPartners(reply, query, partners)
-      }).catch((error: unknown) => {
-        throw explained(error, { othersMayHold }, currencyDecimals)
+      }).catch(async (error: unknown) => {
+        if (!(error instanceof AppError) || isRetryable(error)) throw error
+        const message = await refusalText(
+          error,
+          (of) => itemsOf(of, {}, deadline),
+          currencyDecimals,
+        )
+        const details = { ...error.details, othersMayHold }
+        throw new AppError(error.code, { message, details, cause: error })
       })
       return {
         lines: reserved.flatMap((ofGroup) => ofGroup.lines),
@@ -175,33 +189,4 @@ async function heldByPartners(
 
 function groupsOf(lines: readonly { readonly itemId: string }[]): number[] {
   return [...new Set(lines.map(({ itemId }) => groupOfItem(itemId)))]
-}
-
-/** The details of a refused reservation: the items that are the reason. */
-const refusedLines = z.array(
-  z.object({
-    itemId: z.string(),
-    available: z.number(),
-    price: z.object({ amount: z.number(), currency: z.string() }),
-    renamed: z.boolean().optional(),
-  }),
-)
-
-/** The purchase stores only the message of the error. So the message must name the items. */
-function explained(
-  error: unknown,
-  more: { readonly othersMayHold: boolean },
-  decimals: number | undefined,
-): unknown {
-  if (!(error instanceof AppError) || isRetryable(error)) return error
-  const sentences = refusedLines
-    .safeParse(error.details.lines)
-    .data?.map(({ itemId, available, price, renamed }) => {
-      if (error.code !== 'PRICE_CHANGED') return `Item ${itemId}: only ${available} left.`
-      return renamed
-        ? `Item ${itemId} has another name or condition than when it went into the cart.`
-        : `Item ${itemId} now costs ${formatMoney(price, decimals)}.`
-    })
-  const message = sentences?.join(' ') ?? error.message
-  return new AppError(error.code, { message, details: { ...error.details, ...more }, cause: error })
 }

@@ -29,7 +29,7 @@ const problemSchema = z
       .meta({ examples: [409] }),
     detail: z.string().meta({
       description: 'What happened, and what to do next.',
-      examples: ['Item 3-1042: only 1 left.'],
+      examples: ['Red shoe: only 1 left.'],
     }),
     code: z.string().meta({
       description: 'For programs. Each operation lists the codes that it can return.',

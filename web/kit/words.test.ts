@@ -18,3 +18,10 @@ it('says that a failed purchase has cost nothing only if that is certain', () =>
   // A restore has found its payment, but not what was sold.
   expect(textOf('INTERNAL')).toBe('The reason.')
 })
+
+it('shows no item id in the failure that an earlier release has stored', () => {
+  const message = 'Item 3-354: only 0 left. Item 2-1: only 2 left.'
+  expect(failureText({ code: 'OUT_OF_STOCK', message })).toBe(
+    'An item has sold out. An item had only 2 left. You were not charged.',
+  )
+})

@@ -83,12 +83,20 @@ export function problemText(error: unknown): string {
   return sentence(withoutPurchaseId(error instanceof Error ? error.message : String(error)))
 }
 
+/** Purchases that were stored by releases up to 0.5.0 say `Item 3-354: only 0 left`. */
+const withoutItemIds = (message: string): string =>
+  message.replace(/Item \d+-\d+: only (\d+) left/g, (_, units) =>
+    units === '0' ? 'An item has sold out' : `An item had only ${units} left`,
+  )
+
 /** Why a purchase has failed, and what has become of the money. */
 export function failureText({ code, message }: { code: string; message: string }): string {
   // The card may have been charged for these, so their messages speak of the money themselves.
   const speaksOfMoney = code === 'PURCHASE_ABANDONED' || code === 'INTERNAL'
   const reason =
-    code === 'PRICE_CHANGED' ? 'A price or a shipping cost went up, or an item changed' : message
+    code === 'PRICE_CHANGED'
+      ? 'A price or a shipping cost went up, or an item changed'
+      : withoutItemIds(message)
   return (
     sentence(withoutPurchaseId(reason) || 'It has failed') +
     (speaksOfMoney ? '' : ' You were not charged.')

@@ -149,7 +149,7 @@ export function Line({ itemId, name, quantity, amount, soldBy, children }: LineP
       <Picture item={item} />
       <div class="stack tight">
         <a href={`/items/${itemId}`}>
-          <bdi>{name ?? item?.name ?? `Item ${itemId}`}</bdi>
+          <bdi>{name ?? item?.name ?? 'An item'}</bdi>
         </a>
         <small class="muted">
           {quantity} ×{' '}

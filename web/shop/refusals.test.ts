@@ -12,11 +12,9 @@ it('names the postage if only that has risen', () => {
   )
 })
 
-it('does not blame other buyers for an item that is taken off sale', () => {
-  const gone = { itemId: '2-1', code: 'SOLD_OUT', withdrawn: true, message: '' } as const
-  const refusal = new ApiProblem(409, { code: 'OUT_OF_STOCK', detail: '' })
-  expect(explain(refusal, { version: 'a', problems: [gone] })).toMatch(/no longer for sale/)
-  expect(explain(refusal, clear)).toMatch(/Someone else was faster/)
+it('names the item that has sold out', () => {
+  const refusal = new ApiProblem(409, { code: 'OUT_OF_STOCK', detail: 'Mug has sold out.' })
+  expect(explain(refusal, clear)).toBe('Mug has sold out. You were not charged.')
 })
 
 it('ends a refusal when the cart has changed, and nothing is in its way', () => {

@@ -1,19 +1,18 @@
 /** What the checkout says when a purchase is refused, and for how long. */
 import type { CartBody } from '../../buyer/api.ts'
 import { ApiProblem, awaitsUpgrade } from '../../roles/api/api-problem.ts'
-import { formProblem, hasCode } from '../kit/words.ts'
+import { failureText, formProblem, hasCode } from '../kit/words.ts'
 
 type Cart = Pick<CartBody, 'version' | 'problems'>
 
 const ofCart: Readonly<Record<string, string>> = {
-  OUT_OF_STOCK: 'Someone else was faster, and there is not enough stock left.',
   PRICE_CHANGED: 'A seller has just raised a price or the shipping cost, or changed an item.',
   UNDELIVERABLE: 'A seller can no longer deliver this way.',
   CART_CHANGED: 'Your cart has changed since this page showed it. Please check it again.',
 }
 
 export const isAboutCart = (error: unknown): boolean =>
-  error instanceof ApiProblem && error.code in ofCart
+  error instanceof ApiProblem && (error.code === 'OUT_OF_STOCK' || error.code in ofCart)
 
 /** Whether the cart has changed since a refusal, so that nothing is in the way any more. */
 export function isMended(refused: Cart, now: Cart): boolean {
@@ -42,10 +41,9 @@ export function explain(error: unknown, now: Cart): string | undefined {
   if (hasCode(error, 'PURCHASE_IN_PROGRESS'))
     return 'There is another order for this cart, so it was not paid for a second time.'
   if (error instanceof ApiProblem && isAboutCart(error)) {
-    if (now.problems.some(({ withdrawn }) => withdrawn))
-      return 'An item in your cart is no longer for sale. You were not charged.'
-    if (now.problems.some(({ onHoliday }) => onHoliday))
-      return 'A seller in your cart has just gone on holiday. You were not charged.'
+    // The server names the items, and says whether they have sold out or were taken off sale.
+    if (error.code === 'OUT_OF_STOCK')
+      return failureText({ code: error.code, message: error.detail })
     const changes = error.code === 'PRICE_CHANGED' ? changesIn(now) : undefined
     return `${changes ?? ofCart[error.code]} You were not charged.`
   }

@@ -8,6 +8,7 @@ import type { Item__Output } from '../../../db-products/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { writeContext } from '../../../roles/server/groups.ts'
 import { given, moneyOf } from '../../../roles/server/wire.ts'
+import { UNKNOWN_ITEM_NAME, withItemName } from '../../purchase/refused-lines.ts'
 import { recordPostage } from '../cart/change.ts'
 import { newAddressId } from '../cart/delivery.ts'
 import { readFacts } from '../cart/parcels.ts'
@@ -37,7 +38,10 @@ export async function fillCart(call: Call): Promise<Buffer> {
   const lines = await chooseLines(wanted, tokenHash, call)
   let cart: CartReply__Output | undefined
   for (const [place, line] of lines.entries()) {
-    cart = await groups.customers.addToCart({ ...line, ...write(`line ${place}`) }, { deadline })
+    const name = wanted[place]?.name ?? UNKNOWN_ITEM_NAME
+    cart = await groups.customers
+      .addToCart({ ...line, ...write(`line ${place}`) }, { deadline })
+      .catch((error: unknown) => Promise.reject(withItemName(error, { name })))
   }
   if (cart?.delivery) {
     const { parcels } = await readFacts(cart, call, deadline)

@@ -149,6 +149,20 @@ describe('the cart', () => {
     expect(groups.requestsOf('getItems')).toHaveLength(1)
   })
 
+  it.each([
+    [{ available: 0, inCart: 0 }, {}, 'Red shoe has sold out.'],
+    [{ available: 2, inCart: 0 }, {}, 'Red shoe: only 2 left.'],
+    [{ available: 2, inCart: 2 }, {}, 'Red shoe: only 2 left. Your cart has 2 already.'],
+    [{ available: 0, inCart: 0 }, { isRemoved: true }, 'Red shoe is no longer for sale.'],
+  ])('names the item when it refuses to add it: %j %j', async (details, state, detail) => {
+    const addToCart = () =>
+      Promise.reject(new AppError('OUT_OF_STOCK', { message: 'Item 3-1: only 0 left', details }))
+    const getItems = async () => ({ items: [item(state)], nextCursor: '', counts: [] })
+    const { http } = await buyerServer(fakeGroups({ ...session, addToCart }, { getItems }))
+    const { data } = await http.post('/v1/cart/items', { itemId: '3-1', quantity: 3 })
+    expect(data).toMatchObject({ code: 'OUT_OF_STOCK', detail, ...details })
+  })
+
   it.each([[{ itemId: '3-1', quantity: 0 }], [{ itemId: '3-1', quantity: 1.5 }]])(
     'refuses %j',
     async (body) => {

@@ -7,12 +7,13 @@ import { AppError } from '../../../common/errors.ts'
 import type { CartReply__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import * as operations from '../../api/operations/cart.ts'
+import { withItemName } from '../../purchase/refused-lines.ts'
 import { itemNotFound } from '../catalog.ts'
 import type { BuyerOptions } from '../options.ts'
 import { changeCart } from './change.ts'
 import { addDeliveryOperations } from './delivery.ts'
 import { postageToRecord, readFacts } from './parcels.ts'
-import { cartBody, holidayMessage, termsOf, unreachableMessage } from './view.ts'
+import { cartBody, termsOf, unreachableMessage } from './view.ts'
 
 export function addCartOperations(api: Api, options: BuyerOptions): void {
   addShowCart(api, options)
@@ -46,13 +47,8 @@ function addAddToCart(api: Api, options: BuyerOptions): void {
       const added = { ...write, ...termsOf(item), quantity, available }
       const cart = await customers.addToCart(added, { deadline }).catch((error: unknown) => {
         const isShort = error instanceof AppError && error.code === 'OUT_OF_STOCK'
-        if (isShort && item.hidden?.by === 'holiday') {
-          throw new AppError('OUT_OF_STOCK', {
-            message: holidayMessage(item),
-            details: error.details,
-          })
-        }
-        if (!isShort || !item.isUnreachable) throw error
+        const isOnHoliday = item.hidden?.by === 'holiday'
+        if (!isShort || !item.isUnreachable || isOnHoliday) throw withItemName(error, item)
         throw new AppError('PARTNER_UNAVAILABLE', { message: unreachableMessage(item) })
       })
       return { cart, items: new Map([[itemId, item]]) }
@@ -65,9 +61,18 @@ function addRemoveFromCart(api: Api, options: BuyerOptions): void {
   api.operation(operations.removeFromCart, ({ request, params, query, deadline }) =>
     changeCart({ request, deadline }, options, async (write) => {
       const removed = { itemId: params.id, quantity: query.quantity ?? 0 }
-      return { cart: await customers.removeFromCart({ ...write, ...removed }, { deadline }) }
+      const cart = customers.removeFromCart({ ...write, ...removed }, { deadline })
+      return { cart: await cart.catch((error: unknown) => Promise.reject(withoutItemId(error))) }
     }),
   )
+}
+
+/** The group's own message is a stored result, and names the item by its id. */
+function withoutItemId(error: unknown): unknown {
+  if (!(error instanceof AppError) || error.code !== 'NOT_IN_CART') return error
+  const { code, details } = error
+  const message = `Your cart has ${details.inCart ? `only ${details.inCart}` : 'none'} of this item.`
+  return new AppError(code, { message, details, cause: error })
 }
 
 function addWholeCartOperations(api: Api, options: BuyerOptions): void {

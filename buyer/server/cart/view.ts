@@ -7,6 +7,7 @@ import { recipientFields } from '../../../roles/server/order-bodies.ts'
 import { moneyOf } from '../../../roles/server/wire.ts'
 import type { CartBody, CartLineBody, CartProblemCode } from '../../api/bodies.ts'
 import type { BuyerConfig } from '../../config.ts'
+import { shortageText, UNKNOWN_ITEM_NAME } from '../../purchase/refused-lines.ts'
 import { versionOf } from '../../purchase/same-cart.ts'
 import { type CartFacts, postageToRecord } from './parcels.ts'
 import { deliveryProblems, sellersBody } from './sellers-view.ts'
@@ -38,11 +39,11 @@ export function cartBody(
     const item = items.get(line.itemId)
     if (item?.isRemoved) {
       // It has the code of a sold-out item, because clients deal with both alike.
-      const message = `${item.name} is no longer for sale.`
+      const message = shortageText(item, 0)
       return [{ itemId: line.itemId, code: 'SOLD_OUT', withdrawn: true, message }]
     }
     if (item?.hidden?.by === 'holiday') {
-      const message = holidayMessage(item)
+      const message = shortageText(item, 0)
       return [{ itemId: line.itemId, code: 'SOLD_OUT', onHoliday: true, message }]
     }
     const isUnreachable = item?.isUnreachable ?? true
@@ -87,7 +88,7 @@ function lineBody(
   const item = items.get(itemId)
   return {
     itemId,
-    name: item?.name ?? `Item ${itemId}`,
+    name: item?.name ?? UNKNOWN_ITEM_NAME,
     sellerId: item?.sellerId ?? null,
     ...(item?.soldBy && { soldBy: item.soldBy }),
     quantity,
@@ -99,15 +100,14 @@ function lineBody(
 
 /** What prevents buying the line, or has changed about its price. */
 function problemsOf(line: CartLineBody, isUnreachable: boolean, decimals: number): CartProblem[] {
-  const { itemId, name, quantity, available, price, currentPrice } = line
+  const { itemId, quantity, available, price, currentPrice } = line
   const problem = (code: CartProblemCode, message: string): CartProblem[] => [
     { itemId, code, message },
   ]
   if (isUnreachable) return problem('UNREACHABLE', unreachableMessage(line))
   return [
-    ...(available === 0 ? problem('SOLD_OUT', `${name} is sold out.`) : []),
-    ...(available > 0 && available < quantity
-      ? problem('TOO_FEW', `${name}: only ${available} left.`)
+    ...(available < quantity
+      ? problem(available === 0 ? 'SOLD_OUT' : 'TOO_FEW', shortageText(line, available))
       : []),
     ...(currentPrice.amount > price.amount
       ? problem('PRICE_ROSE', priceMessage(line, 'more', decimals))
@@ -145,8 +145,4 @@ export function unreachableMessage({
 function priceMessage(line: CartLineBody, change: 'more' | 'less', decimals: number): string {
   const text = (money: Money): string => formatMoney(money, decimals)
   return `${line.name} now costs ${change}: ${text(line.currentPrice)} instead of ${text(line.price)}.`
-}
-
-export function holidayMessage({ name }: { readonly name: string }): string {
-  return `${name} cannot be bought while its seller is on holiday.`
 }

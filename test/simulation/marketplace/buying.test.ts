@@ -57,6 +57,17 @@ describe('buying a cart', () => {
     expect(purchase).toMatchObject({ id: answer.data.purchaseId, state: 'failed' })
   })
 
+  it.each([
+    [{ stock: 0 }, 'thing has sold out.'],
+    [{ stock: 1 }, 'thing: only 1 left.'],
+    [{ price: 101 }, 'thing now costs 1.01 USD.'],
+  ])('names the item in the refusal and in the purchase: %j', async (options, message) => {
+    const market = await openMarket(options)
+    const { http } = await buyerServer(market)
+    expect((await http.post('/v1/purchases', { card })).data.detail).toBe(message)
+    expect(market.customers.all(purchases)).toMatchObject([{ failure_message: message }])
+  })
+
   it('is refused after too many failures, before it leaves anything behind', async () => {
     const market = await openMarket({ isCardGood: false })
     const { http } = await buyerServer(market, 2)

@@ -264,11 +264,11 @@ export function shopTests(visit: () => Visit, mailbox: () => Mailbox): void {
     const pages = [await atCheckout(visit(), id), await atCheckout(visit(), id)]
     await Promise.all(pages.map((page) => press(page, /^Pay/)))
     const outcomes = pages.map((page) =>
-      page.getByText(/Order confirmed|Someone else was faster/).textContent(),
+      page.getByText(/Order confirmed|You were not charged/).textContent(),
     )
     expect((await Promise.all(outcomes)).sort()).toEqual([
       'Order confirmed',
-      'Someone else was faster, and there is not enough stock left. You were not charged.',
+      'The last lamp has sold out. You were not charged.',
     ])
     expect((await seller.listSales()).items).toHaveLength(1)
   })

@@ -26,7 +26,6 @@ type Props = {
 }
 
 function refusalText(error: unknown): string {
-  if (hasCode(error, 'OUT_OF_STOCK')) return 'There are not that many in stock.'
   return hasCode(error, 'ITEM_NOT_FOUND') ? 'This is no longer for sale.' : problemText(error)
 }
 

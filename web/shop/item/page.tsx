@@ -32,7 +32,7 @@ export function ItemPage({ id }: { readonly id: string }) {
   const isAboutIt = value?.id === id || value?.variants?.some((variant) => variant.id === id)
   return (
     <>
-      {loading.error !== undefined && <Heading title={`Item ${id}`} />}
+      {loading.error !== undefined && <Heading title="Item" />}
       <Loaded from={{ ...loading, value: isAboutIt ? value : undefined }}>
         {(item) => (
           <>
