@@ -6,7 +6,14 @@ import { address, contact, pickupPlace } from '../../roles/api/orders.ts'
 const addressId = z.string().meta({ examples: ['aQ2mZ7c0aLw9TbVn4xYk1Ds'] })
 
 export const rememberedAddress = z
-  .object({ id: addressId, address, contact: contact.optional() })
+  .object({
+    id: addressId,
+    address,
+    contact: contact.optional(),
+    replaced: z.literal(true).optional().meta({
+      description: 'A corrected address has replaced it. It is listed so that it can be erased.',
+    }),
+  })
   .meta({ id: 'RememberedAddress' })
 
 export const cartDelivery = z

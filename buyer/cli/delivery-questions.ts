@@ -42,7 +42,9 @@ export async function askForDelivery(
     if (store !== undefined) pickup.push(store)
   }
   if (pickup.length > 0 && pickup.length === cart.sellers.length) return { pickup }
-  const known = remembered.map(({ id, address }) => [addressText(address), id] as const)
+  const known = remembered
+    .filter(({ replaced }) => !replaced)
+    .map(({ id, address }) => [addressText(address), id] as const)
   const addressId =
     known.length > 0
       ? await pick('Deliver to', [...known, ['A new address', undefined]])

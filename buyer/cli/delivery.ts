@@ -117,7 +117,12 @@ async function printTerms(context: Context, sellerId: number | undefined): Promi
 
 const addressColumns: readonly ShownColumn<RememberedAddressBody>[] = [
   { title: 'address', value: ({ id }) => id, idOf: 'address' },
-  { title: 'to', value: ({ address }) => addressText(address), mayCut: true, fit: wrap },
+  {
+    title: 'to',
+    value: ({ address, replaced }) => addressText(address) + (replaced ? ' (replaced)' : ''),
+    mayCut: true,
+    fit: wrap,
+  },
   { title: 'contact', value: ({ contact }) => contact ?? '', mayDrop: true },
 ]
 

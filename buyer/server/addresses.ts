@@ -1,10 +1,12 @@
 /** Handles the operations for the addresses that a buyer has used. */
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
+import type { Address__Output } from '../../db-customers/api.ts'
 import type { Api } from '../../platform/http/api.ts'
 import type { Groups } from '../../roles/server/groups.ts'
 import { recipientFields } from '../../roles/server/order-bodies.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
+import type { RememberedAddressBody } from '../api/delivery-bodies.ts'
 import * as operations from '../api/operations/orders.ts'
 import type { BuyerOptions } from './options.ts'
 
@@ -13,15 +15,20 @@ export function addAddresses(api: Api, options: BuyerOptions): void {
   addErase(api, options)
 }
 
+export function rememberedBodies(addresses: readonly Address__Output[]): RememberedAddressBody[] {
+  return addresses.flatMap(({ id, recipient, isReplaced }) =>
+    recipient
+      ? { id, ...recipientFields(recipient), ...(isReplaced && { replaced: true as const }) }
+      : [],
+  )
+}
+
 function addList(api: Api, { groups, sessions }: BuyerOptions): void {
   api.operation(operations.listAddresses, async ({ request, deadline }) => {
     const { addresses } = await sessions.checkAndRead(request, deadline, (buyerId) =>
       groups.customers.listAddresses({ context: {}, buyerId }, { deadline }),
     )
-    const items = addresses.flatMap(({ id, recipient }) =>
-      recipient ? { id, ...recipientFields(recipient) } : [],
-    )
-    return { body: { items } }
+    return { body: { items: rememberedBodies(addresses) } }
   })
 }
 

@@ -13,11 +13,12 @@ import {
 } from '../../roles/server/accounts/download.ts'
 import { HIDDEN_WORDS, readHidden } from '../../roles/server/accounts/hidden.ts'
 import type { AccountView } from '../../roles/server/accounts/begin-session.ts'
-import { readVisibleOrderBodies, recipientFields } from '../../roles/server/order-bodies.ts'
+import { readVisibleOrderBodies } from '../../roles/server/order-bodies.ts'
 import { moneyOf, timeOf } from '../../roles/server/wire.ts'
 import { buyer, purchase } from '../api/bodies.ts'
 import { rememberedAddress } from '../api/delivery-bodies.ts'
 import { purchaseOf } from '../purchase/services.ts'
+import { rememberedBodies } from './addresses.ts'
 import type { BuyerOptions } from './options.ts'
 import { purchaseBody } from './purchases.ts'
 
@@ -42,9 +43,7 @@ function partsInCustomers({ groups: { customers } }: BuyerOptions): Record<strin
   return {
     addresses: listPart(rememberedAddress, async function* ({ account, withDeadline }) {
       const { addresses } = await customers.listAddresses({ buyerId: account.id }, withDeadline())
-      yield addresses.flatMap(({ id, recipient }) =>
-        recipient ? { id, ...recipientFields(recipient) } : [],
-      )
+      yield rememberedBodies(addresses)
     }),
     savedCart: listPart(cartLine, async function* ({ account, withDeadline }) {
       const { lines } = await customers.getSavedCart({ buyerId: account.id }, withDeadline())

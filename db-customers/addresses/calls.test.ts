@@ -1,5 +1,6 @@
 /** Addresses are remembered when a cart chooses them, and erased when their buyer asks. */
 import { beforeEach, expect, it } from 'vitest'
+import { groupVersionTable } from '../../replication/state-machine/state-tables.ts'
 import type { CustomersCommand } from '../calls.ts'
 import type { CartOutcome } from '../carts/outcomes.ts'
 import { openPurchase, World } from '../world.fixture.ts'
@@ -15,8 +16,10 @@ beforeEach(async () => {
   await world.put('ada', '3-1')
 })
 
+type Choice = Extract<CustomersCommand, { type: 'setDelivery' }>
+
 /** Without a name, it chooses an address that is remembered. */
-function choose(addressId: string, name?: string, tokenHash = 'ada'): CustomersCommand {
+function choose(addressId: string, name?: string, tokenHash = 'ada'): Choice {
   const to = name === undefined ? undefined : { ...ada, name }
   return { type: 'setDelivery', tokenHash, addressId, recipient: to, pickup: [] }
 }
@@ -51,6 +54,33 @@ it('remembers an address once, and lists first the one that was chosen last [J6]
   expect(listed()).toEqual(['a', 'b'])
   await world.must(choose('b'))
   expect(listed()).toEqual(['b', 'a'])
+})
+
+it('replaces a corrected address, and keeps it only for its purchases [J6]', async () => {
+  world.tables.put(groupVersionTable, { one: true, version: 30 })
+  const offered = () => listed().filter((id) => (rowOf(id)?.place ?? 0) > 0)
+  const rowOf = (id: string) => world.tables.all(addresses).find((row) => row.id === id)
+  await world.must(choose('typo', 'Aad'))
+  await world.must({ ...choose('used', 'Ada'), replaces: 'typo' })
+  await world.must({ ...choose('unchanged', 'Ada'), replaces: 'used' })
+  expect(listed()).toEqual(['used'])
+  await world.open('ada', 'p')
+  await world.login('again', 1)
+  await world.must({ ...choose('married', 'Ada King', 'again'), replaces: 'used' })
+  expect(offered()).toEqual(['married'])
+  expect(rowOf('used')).toMatchObject({ recipient: ada, purchases: 1 })
+  await world.must(choose('back', 'Ada', 'again'))
+  expect(offered()).toEqual(['used', 'married'])
+})
+
+it("replaces no other buyer's address, and none before the group's upgrade", async () => {
+  world.tables.put(groupVersionTable, { one: true, version: 24 })
+  await world.must(choose('a', 'Aad'))
+  await world.must({ ...choose('b', 'Ada'), replaces: 'a' })
+  world.tables.put(groupVersionTable, { one: true, version: 30 })
+  await world.shopper('bob')
+  await world.must({ ...choose('c', 'Bob', 'bob'), replaces: 'a' })
+  expect(listed().sort()).toEqual(['a', 'b', 'c'])
 })
 
 it('forgets the oldest of more than 20 unused addresses, but none that a purchase has', async () => {

@@ -122,7 +122,8 @@ async function eraseAddress(
   return succeed({})
 }
 
-function addressMessage({ id, recipient }: AddressRow): Address__Output {
+function addressMessage({ id, recipient, place }: AddressRow): Address__Output {
   const { line2 = '', region = '', postalCode = '', contact = '', shippingMethod = '' } = recipient
-  return { id, recipient: { ...recipient, line2, region, postalCode, contact, shippingMethod } }
+  const whole = { ...recipient, line2, region, postalCode, contact, shippingMethod }
+  return { id, recipient: whole, isReplaced: place < 0 }
 }

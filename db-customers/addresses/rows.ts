@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { Recipient } from '../../common/orders/address.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { accountAt } from '../accounts/tables.ts'
 import { type AddressRow, addresses } from './tables.ts'
 
@@ -10,13 +11,14 @@ import { type AddressRow, addresses } from './tables.ts'
 export const LISTED_MAX = 100
 /** Of those that no purchase has used. The oldest are forgotten. */
 const UNUSED_MAX = 20
+const replacingSinceVersion = 30
 
 export const addressesOfBuyerSql = `
   SELECT * FROM state.addresses WHERE buyer_id = $1 ORDER BY place DESC LIMIT ${LISTED_MAX}`
 
 /** Without those that a reset has hidden (accounts/hidden.ts). */
 export const shownAddressesSql = `
-  SELECT * FROM state.addresses WHERE buyer_id = $1 AND place > coalesce(
+  SELECT * FROM state.addresses WHERE buyer_id = $1 AND abs(place) > coalesce(
     (SELECT (hidden ->> 'addressPlace')::bigint FROM state.accounts WHERE role = 'buyer' AND id = $1), 0
   ) ORDER BY place DESC LIMIT ${LISTED_MAX}`
 
@@ -33,11 +35,12 @@ export async function chooseAddress(
 ): Promise<Outcome<AddressRow>> {
   const listed = (await tables.select(addressesOfBuyerSql, [buyer_id])).rows as AddressRow[]
   const hiddenUpTo = (await accountAt('buyer', buyer_id, tables)).hidden?.addressPlace ?? 0
+  const isShown = ({ place }: AddressRow): boolean => Math.abs(place) > hiddenUpTo
   const found =
-    listed.find((row) => row.place > hiddenUpTo && isDeepStrictEqual(row.recipient, recipient)) ??
+    listed.find((row) => isShown(row) && isDeepStrictEqual(row.recipient, recipient)) ??
     (await tables.get(addresses, { id })) ??
     (recipient && { id, buyer_id, recipient, purchases: 0 })
-  if (found?.buyer_id !== buyer_id || ('place' in found && found.place <= hiddenUpTo)) {
+  if (found?.buyer_id !== buyer_id || ('place' in found && !isShown(found))) {
     return refuse('ADDRESS_NOT_FOUND', noAddress(id))
   }
   const chosen = { ...found, place: Math.max(listed[0]?.place ?? 0, hiddenUpTo) + 1 }
@@ -45,4 +48,20 @@ export async function chooseAddress(
   const unused = listed.filter((row) => row.purchases === 0 && row.id !== chosen.id)
   for (const row of unused.slice(UNUSED_MAX - 1)) tables.remove(addresses, { id: row.id })
   return succeed(chosen)
+}
+
+/**
+ * For an address that the buyer has corrected. If purchases have used it, it stays for their orders
+ * until the buyer erases it. An id that the buyer does not have changes nothing.
+ */
+export async function retireAddress(
+  buyerId: number,
+  id: string,
+  tables: TableSession,
+): Promise<void> {
+  if (!(await isGroupAt(replacingSinceVersion, tables))) return
+  const address = await tables.get(addresses, { id })
+  if (address?.buyer_id !== buyerId) return
+  if (address.purchases === 0) tables.remove(addresses, { id })
+  else tables.put(addresses, { ...address, place: -Math.abs(address.place) })
 }

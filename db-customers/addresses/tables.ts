@@ -14,7 +14,10 @@ export const addresses = defineTable({
     buyer_id: nullable('bigint'),
     /** It never changes. A corrected address is another row. */
     recipient: jsonb<Recipient>(),
-    /** Orders the addresses of a buyer. The one that was chosen last has the highest. */
+    /**
+     * Orders the addresses of a buyer. The one that was chosen last has the highest. It is negated
+     * when a corrected address replaces this one.
+     */
     place: 'bigint',
     /** How many purchases were opened with it. */
     purchases: 'bigint',

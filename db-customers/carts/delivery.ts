@@ -9,7 +9,7 @@ import { type Delivery, shippingLimits, sumOfPostage } from '../../common/orders
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { addressId, forEachSender, postage, recipient } from '../addresses/fields.ts'
-import { chooseAddress } from '../addresses/rows.ts'
+import { chooseAddress, retireAddress } from '../addresses/rows.ts'
 import * as field from '../fields.ts'
 import type { Delivery__Output } from '../gen/index.ts'
 import { type Lines, lineOf, totalOfLines } from './lines.ts'
@@ -26,19 +26,23 @@ export const seenPostage = forEachSender(
 export const chosenDelivery = z.object({
   addressId: unlessEmpty(addressId),
   recipient: unlessEmpty(recipient),
+  replaces: unlessEmpty(addressId),
   pickup: z.array(integer(1, Number.MAX_SAFE_INTEGER)).max(shippingLimits.pickup),
 })
 
 /** No postage has been seen for it yet. ADDRESS_NOT_FOUND. */
 export async function newDelivery(
   buyerId: number,
-  { addressId, recipient, pickup }: z.output<typeof chosenDelivery>,
+  { addressId, recipient, replaces, pickup }: z.output<typeof chosenDelivery>,
   tables: TableSession,
 ): Promise<Outcome<Delivery | null>> {
   const collected = { addressId: '', country: '', pickup, postage: [] }
   if (addressId === undefined) return succeed(pickup.length > 0 ? collected : null)
   const address = await chooseAddress(buyerId, { addressId, recipient }, tables)
   if (!address.ok) return address
+  if (replaces !== undefined && replaces !== address.value.id) {
+    await retireAddress(buyerId, replaces, tables)
+  }
   return succeed({
     ...collected,
     addressId: address.value.id,

@@ -130,6 +130,11 @@ const delivery = z
     contact: optionalFormText(recipientLimits.contact, '+1 303 555 0100').meta({
       description: 'With `address`: a phone number or an email address, for the carrier.',
     }),
+    replaces: field.addressId.optional().meta({
+      description:
+        'With `address`: the remembered address that it corrects. Orders that have that one ' +
+        'keep it, and then it is listed as `replaced`. Otherwise it is erased.',
+    }),
     addressId: field.addressId.optional().meta({ description: 'Instead: a remembered address.' }),
     pickup: z
       .array(field.integer(1, Number.MAX_SAFE_INTEGER), { error: 'must be a list of store ids' })
@@ -141,11 +146,12 @@ const delivery = z
           'The goods of other sellers go to the address.',
       }),
   })
-  .superRefine(({ address, contact, addressId, pickup }, context) => {
+  .superRefine(({ address, contact, replaces, addressId, pickup }, context) => {
     const problem = (path: string, message: string): void =>
       context.addIssue({ code: 'custom', path: [path], message })
     if (address && addressId) problem('addressId', 'must be left out with an address')
     if (contact && !address) problem('contact', 'needs an address')
+    if (replaces && !address) problem('replaces', 'needs an address')
     if (!address && !addressId && pickup.length === 0)
       problem('address', 'is needed without pickup')
   })

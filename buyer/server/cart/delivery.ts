@@ -13,13 +13,17 @@ export function addDeliveryOperations(api: Api, options: BuyerOptions): void {
   const { customers } = options.groups
   api.operation(
     operations.setDelivery,
-    ({ request, body: { address, contact, addressId = '', pickup }, deadline }) =>
+    ({ request, body: { address, contact, replaces, addressId = '', pickup }, deadline }) =>
       changeCart({ request, deadline }, options, async (write) => {
         const request = { context: {}, tokenHash: write.tokenHash }
         const { lines } = await customers.getCart(request, { deadline })
         await requireOffered(pickup, lines, options, deadline)
         const to = address
-          ? { addressId: newAddressId(), recipient: { ...address, contact } }
+          ? {
+              addressId: newAddressId(),
+              recipient: { ...address, contact },
+              ...(replaces && { replaces }),
+            }
           : { addressId }
         return { cart: await customers.setDelivery({ ...write, ...to, pickup }, { deadline }) }
       }),
