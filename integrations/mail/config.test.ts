@@ -54,6 +54,10 @@ describe('MAIL_FROM', () => {
     expect(from).toEqual({ name: 'Lamps, Inc.', address: MAIL_FROM })
   })
 
+  it('may have an international domain', () => {
+    expect(load({ MAIL_FROM: 'anna@müller.de' }).mail.from.address).toBe('anna@xn--mller-kva.de')
+  })
+
   it.each(['', 'shop', 'a@b.example, c@d.example', 'A\r\nBcc: x <a@b.example>'])(
     'must not be %j with SMTP_URL',
     (from) => {

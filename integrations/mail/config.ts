@@ -10,6 +10,7 @@ import { isEmail } from '../../common/office/mail.ts'
 import type { AccountRole } from '../../common/office/standing.ts'
 import { isPlainText } from '../../common/unicode.ts'
 import type { ConfigReader } from '../../platform/config-reader.ts'
+import { tidyEmail } from '../../roles/api/email-address.ts'
 import type { ShopConfig } from '../../roles/config.ts'
 
 export type SmtpServer = HostPort & {
@@ -131,7 +132,8 @@ function readFrom(read: ConfigReader): From {
     if (read.optional('SMTP_URL')) read.refuse('MAIL_FROM', `${expected}, because SMTP_URL is set`)
     return nobody
   }
-  const [, name = '', address = given] = /^([^<>]*)<(.*)>$/.exec(given) ?? []
+  const [, name = '', typed = given] = /^([^<>]*)<(.*)>$/.exec(given) ?? []
+  const address = tidyEmail(typed)
   if (isEmail(address) && isPlainText(name)) {
     return { address, name: name.trim().replace(/^"(.*)"$/, '$1') || undefined }
   }

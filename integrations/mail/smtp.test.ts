@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { issueCertificate } from '../../platform/secrets/certificates.ts'
+import { emailAddress } from '../../roles/api/email-address.ts'
 import type { SmtpServer } from './config.ts'
 import { type Message, Smtp } from './smtp.ts'
 import { openMailbox, type SmtpStep } from './testing/mail-server.ts'
@@ -37,6 +38,15 @@ async function connect(
     smtp.send({ ...message, ...changed }, signal)
   return { mailbox, send }
 }
+
+it('delivers to an international domain, also where the server has no SMTPUTF8', async () => {
+  const { mailbox, send } = await connect({}, { hideSMTPUTF8: true })
+  expect(await send({ to: emailAddress.parse('anna@müller.de') })).toEqual({ kind: 'sent' })
+  // The server decodes the domain of the envelope.
+  expect(mailbox.mails).toMatchObject([{ to: 'anna@müller.de' }])
+  const header = mailbox.mails[0]?.parsed.headers.find(({ key }) => key === 'to')
+  expect(header?.value).toBe('anna@xn--mller-kva.de')
+})
 
 it('sends several mails over one connection, and opens another when that is gone', async () => {
   const { mailbox, send } = await connect()

@@ -3,6 +3,7 @@ import { parseItemId, parsePurchaseId } from '../../common/ids.ts'
 import { AppError } from '../../common/errors.ts'
 import { isEmail } from '../../common/office/mail.ts'
 import { codePointLength, NAME_LENGTH_MAX, usernameKey } from '../../common/unicode.ts'
+import { tidyEmail } from '../../roles/api/email-address.ts'
 import { readWholeShopBody } from '../../roles/server/shops.ts'
 import type {
   AccountDetailBody,
@@ -48,8 +49,9 @@ async function findAccounts(
   id: number | undefined,
 ): Promise<ManagedAccountBody[]> {
   const start = codePointLength(text) > NAME_LENGTH_MAX ? '' : usernameKey(text)
+  const email = tidyEmail(text)
   const filters = [
-    ...(isEmail(text) ? [{ email: text }] : []),
+    ...(isEmail(email) ? [{ email }] : []),
     ...(start === '' ? [] : [{ usernameKey: start }]),
   ]
   const lists = (['seller', 'buyer'] as const).flatMap((role) => [

@@ -61,6 +61,8 @@ it('says whether the operator can be mailed from this machine', async () => {
   }
   const SMTP_URL = mailbox.url
   expect(await ofOperator({ SMTP_URL })).toMatch(/^ok: .*ann@example.com.*mail test/)
+  const international = await ofOperator({ SMTP_URL, OPERATOR_EMAIL: 'anna@müller.de' })
+  expect(international).toMatch(/^ok: .*anna@xn--mller-kva.de/)
   expect(await ofOperator({})).toMatch(/^warning: OPERATOR_EMAIL.*SMTP_URL is not set/)
   const CLUSTER_SECRET = secretFor('buyers', settings.CLUSTER_SECRET)
   expect(await ofOperator({ SMTP_URL, CLUSTER_SECRET })).toMatch(/^warning: .*only a part/)

@@ -4,6 +4,11 @@ import { emailAddress } from './email-address.ts'
 it.each([
   ['\u00a0Ada+shop@Example.COM\n', 'Ada+shop@example.com'],
   ['ada@BÜCHER.example', 'ada@xn--bcher-kva.example'],
+  ['anna@müller.de', 'anna@xn--mller-kva.de'],
+  ['anna@mu\u0308ller.de', 'anna@xn--mller-kva.de'],
+  ['anna@XN--MLLER-KVA.DE', 'anna@xn--mller-kva.de'],
+  // Not strasse.de, which may have another owner.
+  ['anna@straße.de', 'anna@xn--strae-oqa.de'],
   ['ada@例え。テスト', 'ada@xn--r8jz45g.xn--zckzah'],
 ])('reads %j as %s', (typed, stored) => {
   expect(emailAddress.parse(typed)).toBe(stored)

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { usualRules } from '../../../buyer/config.ts'
 import { goodCard, usd } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
+import { giveAddress } from '../account/addresses.ts'
 import { begin, outcomeOf, paymentOf, rule } from '../checkout/market.ts'
 import {
   inUs,
@@ -44,6 +45,8 @@ export function purchaseRules(market: () => OfficeMarket): void {
     expect((await first.find(`${buyer.id}`)).accounts.map((one) => one.username)).toContain(
       buyer.username,
     )
+    await giveAddress(market(), shop.client, `${shop.name}@xn--mller-kva.de`)
+    expect((await first.find(`${shop.name}@müller.de`)).accounts).toMatchObject([seller])
     expect((await first.find(purchaseId)).purchases).toEqual([purchase])
     expect((await first.find(`#${orders[0]?.id}`)).orders).toEqual(orders)
     const [item] = (await first.find(shop.itemId)).items
