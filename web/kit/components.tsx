@@ -70,11 +70,32 @@ function Labelling({
 }
 
 export function Field({ label, hint, problem, ...input }: Labelled & ComponentProps<'input'>) {
+  // Some password managers send only `change`. The next render would undo what they have filled in.
+  const onChange: typeof input.onInput = (event) => {
+    const isUnnoticed = input.value !== undefined && event.currentTarget.value !== `${input.value}`
+    if (isUnnoticed) input.onInput?.(event)
+  }
   return (
     <Labelling {...{ label, hint, problem }}>
-      {(described) => <input {...described} {...input} />}
+      {(described) => <input {...described} onChange={onChange} {...input} />}
     </Labelling>
   )
+}
+
+/**
+ * For every Field that takes an email address. It is not `type="email"`, because browsers differ on
+ * international domains there: some refuse them, and some rewrite them. The server checks it.
+ */
+export const emailInput = {
+  inputMode: 'email',
+  autocomplete: 'email',
+  autocapitalize: 'none',
+  spellcheck: false,
+} as const
+
+/** Goes before a password field, and tells a password manager which account that belongs to. */
+export function HiddenUsername({ value }: { readonly value: string | undefined }) {
+  return <input hidden readOnly name="username" autocomplete="username" value={value ?? ''} />
 }
 
 export function TextArea({ label, hint, problem, ...area }: Labelled & ComponentProps<'textarea'>) {

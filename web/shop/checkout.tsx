@@ -3,6 +3,7 @@ import { LockKeyhole, ShoppingBag } from 'lucide-preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { CartBody } from '../../buyer/api.ts'
+import type { Card } from '../../common/card.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { isRestricted, WhyNot } from '../kit/account/standing.tsx'
 import { Button, Form, Notice } from '../kit/components.tsx'
@@ -20,6 +21,7 @@ import { Sellers } from './cart/sellers.tsx'
 import { useCompletion } from './delivery/completion.ts'
 import { DeliveryStep } from './delivery/step.tsx'
 import { type Delivering, useDelivery } from './delivery/use-delivery.ts'
+import { entries, keep } from './entries.ts'
 import { ForShops, readForShops, useOwnEmail } from './for-shops.tsx'
 import { CardFields, testCardOf } from './paying/card-fields.tsx'
 import { justBegun } from './paying/unpaid.tsx'
@@ -77,7 +79,13 @@ type PaymentProps = { readonly seen: CartBody; readonly delivering: Delivering }
 function Payment({ seen, delivering }: PaymentProps) {
   const [way, setWay] = useWayToPay(seen)
   const isHosted = way === 'hosted'
-  const [card, setCard] = useState(() => testCardOf(session.holder.value?.name ?? ''))
+  const [card, setCard] = useState(
+    () => entries().card ?? testCardOf(session.holder.value?.name ?? ''),
+  )
+  const changeCard = (card: Card): void => {
+    keep({ card })
+    setCard(card)
+  }
   const { route } = useLocation()
   const refusal = useRefusal(seen)
   const ownEmail = useOwnEmail()
@@ -97,6 +105,7 @@ function Payment({ seen, delivering }: PaymentProps) {
     run(async () => {
       const shown = pressed.current ?? seen
       pressed.current = undefined
+      keep({ isSent: true })
       const id = await buy(shown, { card, hosted: undefined, pickup: 'at pickup' as const }[way], {
         inAdditionTo: wantedAgain.value,
         forSellers: readForShops(shown, text),
@@ -145,7 +154,7 @@ function Payment({ seen, delivering }: PaymentProps) {
             and we never see your card number.
           </p>
         )}
-        {way === 'card' && <CardFields card={card} error={error} onChange={setCard} />}
+        {way === 'card' && <CardFields card={card} error={error} onChange={changeCard} />}
         {problem && <Notice tone="bad">{problem}</Notice>}
         {isBlocked(seen) && !isBusy && !isRepeat && (
           <p class="muted">Review the notes in your order summary to continue.</p>

@@ -1,14 +1,14 @@
 /** The checkout's fields for the shops: who collects, how to reach the buyer, and a note for each. */
-import { useState } from 'preact/hooks'
 import type { CartBody } from '../../buyer/api.ts'
 import type { CartSellerBody } from '../../buyer/api/delivery-bodies.ts'
 import type { ForSellers } from '../../buyer/api/purchases.ts'
 import { recipientLimits } from '../../common/orders/address.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
-import { Field, Notice } from '../kit/components.tsx'
+import { emailInput, Field, Notice } from '../kit/components.tsx'
 import { useLoad } from '../kit/loading.tsx'
 import { fieldProblem, isolated } from '../kit/words.ts'
 import { buyer, session } from './buyer.ts'
+import { entries, keepField } from './entries.ts'
 
 type Props = {
   readonly seen: CartBody
@@ -39,6 +39,14 @@ export function readForShops(seen: CartBody, text: (name: string) => string): Fo
   return { email: text('email').trim(), collector: text('collector').trim(), notes }
 }
 
+/** A field that begins with what the buyer has last left in it, or else with `usual`. */
+function keptField(name: string, usual = '') {
+  const onInput = ({ currentTarget }: { readonly currentTarget: HTMLInputElement }): void =>
+    keepField(name, currentTarget.value)
+  // Some password managers send only `change`.
+  return { name, defaultValue: entries().fields?.[name] ?? usual, onInput, onChange: onInput }
+}
+
 export function ForShops(props: Props) {
   const { seen, error, isFixed } = props
   const shops = ownShops(seen)
@@ -49,13 +57,13 @@ export function ForShops(props: Props) {
       {shops.some(({ pickup }) => pickup) && (
         <Field
           label="Who collects it?"
-          name="collector"
+          {...keptField('collector', seen.delivery.address?.name)}
           dir="auto"
-          autocomplete="name"
+          // Without a section, a browser that fills this in would also fill the emptied email field.
+          autocomplete="section-collector name"
           required
           pattern=".*\S.*"
           maxLength={recipientLimits.name}
-          defaultValue={seen.delivery.address?.name ?? ''}
           readOnly={isFixed}
           hint="The name to ask for at the counter."
           problem={fieldProblem(error, 'collector')}
@@ -66,7 +74,7 @@ export function ForShops(props: Props) {
         <Field
           key={shop.sellerId}
           label={`Note ${seen.sellers.length > 1 ? `for ${isolated(shop.name)} ` : ''}(optional)`}
-          name={noteName(shop)}
+          {...keptField(noteName(shop))}
           dir="auto"
           autocomplete="off"
           maxLength={orderLimits.note}
@@ -79,20 +87,14 @@ export function ForShops(props: Props) {
 }
 
 function SharedEmail({ seen, ownEmail, error, isFixed }: Props) {
-  const [typed, setTyped] = useState<string>()
   const [first, ...others] = ownShops(seen)
   const who = others.length > 0 ? 'The shops get' : `${isolated(first?.name ?? '')} gets`
   const deletedWith = seen.delivery?.addressId ? 'your address or your account' : 'your account'
   return (
     <Field
       label="Email for questions (optional)"
-      name="email"
-      inputMode="email"
-      autocomplete="email"
-      autocapitalize="off"
-      spellcheck={false}
-      value={typed ?? ownEmail ?? ''}
-      onInput={(event) => setTyped(event.currentTarget.value)}
+      {...emailInput}
+      {...keptField('email', ownEmail)}
       readOnly={isFixed}
       hint={`${who} it with this order, to reach you. Leave it empty to keep it to yourself. It is deleted with ${deletedWith}.`}
       problem={fieldProblem(error, 'email')}

@@ -10,6 +10,7 @@ import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { follow, logIn, look, press, see, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
+import { formTests } from './forms.ts'
 import { deliveryTests } from './shop-delivery.ts'
 import { orderTests } from './shop-orders.ts'
 import { atCheckout, newUsername } from './shopping.ts'
@@ -28,6 +29,7 @@ describe('in a browser', needs(browser), () => {
   afterAll(() => cluster?.remove())
 
   describe('delivery', () => deliveryTests(visit))
+  describe('forms', () => formTests(visit))
   describe('orders', () => orderTests(visit))
 
   it('an item, the cart and a purchase show what was bought together [B1]', async () => {

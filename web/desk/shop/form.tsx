@@ -5,7 +5,7 @@ import { NAME_LENGTH_MAX } from '../../../common/unicode.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import type { ShopChange } from '../../../seller/api.ts'
 import { Section } from '../../kit/account/parts.tsx'
-import { Button, Field, Form, Notice, TextArea } from '../../kit/components.tsx'
+import { Button, emailInput, Field, Form, Notice, TextArea } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { useLeaveWarning } from '../../kit/leave-warning.ts'
 import { useAction } from '../../kit/loading.tsx'
@@ -89,7 +89,7 @@ export function ShopForm({ shop }: { readonly shop: ShopBody }) {
         <Field
           label="Public email"
           hint="Buyers’ replies to their order emails go here, too."
-          inputMode="email"
+          {...emailInput}
           autocomplete="off"
           {...field('email')}
         />

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { oneTimePassword } from '../../../common/email-codes.ts'
 import { isGeneratedUsername } from '../../../common/office/mail.ts'
-import { Button, Dialog, Field, Form, Notice } from '../components.tsx'
+import { Button, Dialog, Field, Form, HiddenUsername, Notice } from '../components.tsx'
 import { useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
 import { fieldProblem, formProblem, hasCode } from '../words.ts'
@@ -79,6 +79,7 @@ export function PasswordDialog(props: PasswordDialogProps) {
     <Dialog title={title} onClose={onClose}>
       <Form onSubmit={submit}>
         {children?.(error)}
+        <HiddenUsername value={login} />
         {codeGoesTo ? (
           <>
             {!sent && <p>To make sure that it is you, we will send a code to {codeGoesTo}.</p>}
@@ -97,8 +98,6 @@ export function PasswordDialog(props: PasswordDialogProps) {
           )
         )}
         {after?.(error)}
-        {/* It tells a password manager which account this is. */}
-        {login && <input hidden readOnly autocomplete="username" value={login} />}
         {problem && (
           <Notice tone="bad">
             {problem} {remedy?.(error)}

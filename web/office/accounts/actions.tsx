@@ -3,7 +3,7 @@ import { Ban, Check, Gauge, KeyRound, Trash2, Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { type Tier, tiers } from '../../../common/fair-queue.ts'
 import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
-import { Choice, Field, Notice } from '../../kit/components.tsx'
+import { Choice, emailInput, Field, Notice } from '../../kit/components.tsx'
 import { capitalized, fieldProblem } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
@@ -141,7 +141,7 @@ function RecoverDialog({ account, onClose }: Props & Closing) {
           <Field
             label="The owner’s address"
             name="email"
-            type="email"
+            {...emailInput}
             autocomplete="off"
             required
             hint={`One that the account has had: ${ownersAddresses(account).join(', ')}`}

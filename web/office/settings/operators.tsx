@@ -2,7 +2,7 @@
 import { KeyRound, Trash2, UserRoundPlus } from 'lucide-preact'
 import type { OperatorBody } from '../../../office/api/marketplace-bodies.ts'
 import { NEW_PASSWORD_HINT } from '../../kit/account/parts.tsx'
-import { Badge, Field } from '../../kit/components.tsx'
+import { Badge, Field, HiddenUsername } from '../../kit/components.tsx'
 import { Loaded } from '../../kit/loading.tsx'
 import { fieldProblem, isolated, timeText } from '../../kit/words.ts'
 import { CodeField, codeIn } from '../login.tsx'
@@ -80,7 +80,7 @@ function Add({ hasTotp }: Own) {
               <Field
                 label="Username"
                 name="username"
-                autocomplete="off"
+                autocomplete="username"
                 autocapitalize="none"
                 dir="auto"
                 required
@@ -141,6 +141,7 @@ function ChangePassword({ hasTotp }: Own) {
           {({ error }) => (
             <>
               <p>This logs you out everywhere else.</p>
+              <HiddenUsername value={operator.value} />
               <Field
                 label="Current password"
                 name="current"

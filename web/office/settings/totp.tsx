@@ -2,7 +2,7 @@
 import { ShieldCheck, ShieldOff } from 'lucide-preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { TotpSecretBody } from '../../../office/api/marketplace-bodies.ts'
-import { Button, Field, Notice } from '../../kit/components.tsx'
+import { Button, Field, HiddenUsername, Notice } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { fieldProblem } from '../../kit/words.ts'
 import { CodeField } from '../login.tsx'
@@ -139,6 +139,7 @@ function TurnOff(closing: Closing) {
 function Proof({ error }: { readonly error: unknown }) {
   return (
     <>
+      <HiddenUsername value={operator.value} />
       <Field
         label="Current password"
         name="password"

@@ -6,8 +6,8 @@ import type { Address } from '../../../common/orders/address.ts'
 import { Button, Field, Notice } from '../../kit/components.tsx'
 import { countryOptions } from '../../kit/orders.tsx'
 import { fieldProblem, listed } from '../../kit/words.ts'
+import { type Draft, entries, keep } from '../entries.ts'
 import { type FieldRule, missingIn, rulesFor } from './address-rules.ts'
-import { type Draft, keepDraft, keptDraft } from './draft.ts'
 
 type Props = {
   /** What it begins with, unless something has been typed since. */
@@ -22,7 +22,7 @@ type Props = {
 
 const typedInto = (form: HTMLFormElement): Draft => Object.fromEntries(new FormData(form))
 
-function addressOf({ contact: _, ...typed }: Draft): Address {
+function addressOf({ contact: _, replaces: _id, ...typed }: Draft): Address {
   const { name = '', line1 = '', city = '', country = '' } = typed
   return { ...typed, name, line1, city, country }
 }
@@ -38,7 +38,7 @@ const asked = ({ label, isRequired }: FieldRule) => ({
 })
 
 export function AddressForm({ given, isBusy, error, onSubmit, onCancel }: Props) {
-  const [initial] = useState(() => keptDraft() ?? given ?? {})
+  const [initial] = useState(() => entries().draft ?? given ?? {})
   const form = useRef<HTMLFormElement>(null)
   const [typed, setTyped] = useState<Draft>(initial)
   /** A region that was autofilled or remembered stays visible, also where addresses have none. */
@@ -52,7 +52,7 @@ export function AddressForm({ given, isBusy, error, onSubmit, onCancel }: Props)
   }, [error, doubted])
   function read(from: HTMLFormElement): Draft {
     const now = typedInto(from)
-    keepDraft(now)
+    keep({ draft: now })
     setTyped(now)
     if (now.region) setHadRegion(true)
     return now
@@ -61,7 +61,7 @@ export function AddressForm({ given, isBusy, error, onSubmit, onCancel }: Props)
     const now = read(from)
     const rules = rulesFor(now.country ?? '', table)
     if (rules.postalCode.doubt(now.postalCode ?? '') && !isSameCode(now, doubted)) setDoubted(now)
-    else onSubmit({ address: addressOf(now), contact: now.contact })
+    else onSubmit({ address: addressOf(now), contact: now.contact, replaces: now.replaces })
   }
   const field = (name: keyof Draft, token: string) =>
     ({
@@ -90,6 +90,7 @@ export function AddressForm({ given, isBusy, error, onSubmit, onCancel }: Props)
       {lacks.length > 0 && (
         <Notice tone="warning">Please complete this address. Missing: {listed(lacks)}.</Notice>
       )}
+      {initial.replaces && <input type="hidden" name="replaces" value={initial.replaces} />}
       <Field label="Full name" required {...field('name', 'name')} />
       <Country initial={initial.country} />
       <Field label="Street address" required {...field('line1', 'address-line1')} />

@@ -13,7 +13,7 @@ import { hasCode, isolated, listed, problemText } from '../../kit/words.ts'
 import { buyer, loadCart, session } from '../buyer.ts'
 import { missingIn } from './address-rules.ts'
 
-export const useAddresses = (): Loading<readonly RememberedAddressBody[]> =>
+const useAddresses = (): Loading<readonly RememberedAddressBody[]> =>
   useLoad('', () => session.call(() => buyer.addresses()))
 
 export const inOneLine = (lines: readonly string[]): string => lines.map(isolated).join(', ')
@@ -23,16 +23,17 @@ export const shortName = ({ name, line1 }: Address): string => inOneLine([name, 
 
 type Props = { readonly entry: RememberedAddressBody }
 
-export function AddressText({ entry: { address, contact } }: Props) {
+export function AddressText({ entry: { address, contact, replaced } }: Props) {
   const { name } = address
   const place = addressLines({ ...address, name: '' })
-  const lacks = missingIn(address, table)
+  const lacks = replaced ? [] : missingIn(address, table)
   return (
     <span class="described">
       <strong>
         <bdi>{name}</bdi>
       </strong>{' '}
       <small class="muted">{inOneLine(contact ? [...place, contact] : place)}</small>
+      {replaced && <small> You have edited this address. Only earlier orders have it.</small>}
       {lacks.length > 0 && <small class="bad-text"> Missing: {listed(lacks)}</small>}
     </span>
   )

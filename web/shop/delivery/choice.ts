@@ -1,7 +1,8 @@
 /** Chooses how the cart is delivered. A delivery belongs to the session, and is not saved. */
-import type { CartBody, DeliveryRequest } from '../../../buyer/api.ts'
+import type { CartBody, DeliveryRequest, RememberedAddressBody } from '../../../buyer/api.ts'
 import type { CartSellerBody } from '../../../buyer/api/delivery-bodies.ts'
 import type { PickupPlaceBody, ShippingTermsBody } from '../../../roles/api/orders.ts'
+import { fieldProblem } from '../../kit/words.ts'
 import { buyer, changeDelivery, session } from '../buyer.ts'
 import { isPickupOnly } from './terms.ts'
 
@@ -13,9 +14,22 @@ export const isDeliverable = ({ delivery, problems }: CartBody): boolean =>
 export const ownSellerId = ({ sellerId, soldBy }: CartSellerBody): number | undefined =>
   soldBy ? undefined : (sellerId ?? undefined)
 
+/** Those that the checkout offers, the latest first. */
+export async function currentAddresses(): Promise<RememberedAddressBody[]> {
+  return (await session.call(() => buyer.addresses())).filter(({ replaced }) => !replaced)
+}
+
+/** A running server of 0.5.0 does not know `replaces`, and can only add the edited address. */
+function setDelivery(wanted: DeliveryRequest): Promise<CartBody> {
+  return buyer.setDelivery(wanted).catch((error: unknown) => {
+    if (fieldProblem(error, 'replaces') === undefined) throw error
+    return buyer.setDelivery({ ...wanted, replaces: undefined })
+  })
+}
+
 export function deliver(wanted: DeliveryRequest): Promise<CartBody> {
   const isNothing = !wanted.address && !wanted.addressId && !wanted.pickup?.length
-  return changeDelivery(() => (isNothing ? buyer.clearDelivery() : buyer.setDelivery(wanted)))
+  return changeDelivery(() => (isNothing ? buyer.clearDelivery() : setDelivery(wanted)))
 }
 
 const lacksDelivery = ({ delivery, lines, purchaseId }: CartBody): boolean =>
@@ -76,7 +90,7 @@ export async function preselectDelivery(seen: CartBody): Promise<void> {
   if (sellers.length === 0 || purchaseId !== null || isDeliverable(seen)) return
   const [terms, [last]] = await Promise.all([
     readTerms(sellers.flatMap((seller) => ownSellerId(seller) ?? [])),
-    session.call(() => buyer.addresses()),
+    currentAddresses(),
   ])
   const { storesOf, needsAddress } = pickupIn(seen, terms)
   const pickup = storesOf(sellers)

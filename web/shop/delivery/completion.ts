@@ -14,10 +14,11 @@ export function useCompletion({ delivery }: CartBody, delivering: Delivering): D
   // Whoever comes back to that address gets its form again.
   useEffect(() => setClosedId(undefined), [addressId])
   if (!address || isAllCollected || missingIn(address, table).length === 0) return delivering
+  const incomplete = { ...address, contact, replaces: addressId }
   return {
     ...delivering,
     isSettled: false,
-    written: written ?? (closedId === addressId ? undefined : { ...address, contact }),
+    written: written ?? (closedId === addressId ? undefined : incomplete),
     write(draft) {
       setClosedId(addressId)
       write(draft)

@@ -161,7 +161,7 @@ function Remembered(
                   look="quiet"
                   icon={Pencil}
                   label={`Edit ${shortName(address)}`}
-                  onClick={() => write({ ...address, contact })}
+                  onClick={() => write({ ...address, contact, replaces: id })}
                 />
                 <EraseButton entry={entry} onErased={addresses.reload} />
               </div>

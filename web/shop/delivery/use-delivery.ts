@@ -2,22 +2,25 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { CartBody, DeliveryRequest } from '../../../buyer/api.ts'
 import type { CartSellerBody } from '../../../buyer/api/delivery-bodies.ts'
-import { useAction } from '../../kit/loading.tsx'
-import { useAddresses } from './addresses.tsx'
-import { deliver, isDeliverable, ownSellerId, pickupIn } from './choice.ts'
-import { type Draft, keepDraft, keptDraft } from './draft.ts'
+import { useAction, useLoad } from '../../kit/loading.tsx'
+import { type Draft, entries, keep } from '../entries.ts'
+import { currentAddresses, deliver, isDeliverable, ownSellerId, pickupIn } from './choice.ts'
 import { useTerms } from './shipping.tsx'
 
 export type Delivering = ReturnType<typeof useDelivery>
 
 export function useDelivery(seen: CartBody) {
   const { sellers, delivery } = seen
-  const addresses = useAddresses()
+  const loaded = useLoad('', currentAddresses)
+  /** It leaves the list at once, while the list is loaded again. */
+  const [replacedId, setReplacedId] = useState<string>()
+  const value = loaded.value?.filter(({ id }) => !loaded.isBusy || id !== replacedId)
+  const addresses = { ...loaded, value }
   const action = useAction()
   const terms = useTerms(sellers.flatMap((seller) => ownSellerId(seller) ?? []))
   const { placesOf, storeOf, storesOf, ships, needsAddress } = pickupIn(seen, terms)
   /** Set while the buyer writes an address instead of taking a remembered one. */
-  const [written, setWritten] = useState(keptDraft)
+  const [written, setWritten] = useState(entries().draft)
   const addressId = delivery?.addressId ?? undefined
   const isListed = addresses.value?.some(({ id }) => id === addressId)
   // Not after each choice: the list would change its order under the buyer's finger.
@@ -27,7 +30,7 @@ export function useDelivery(seen: CartBody) {
   )
 
   const write = (draft: Draft | undefined): void => {
-    keepDraft(undefined)
+    keep({ draft: undefined })
     setWritten(draft)
   }
   const isAllCollected = !sellers.some(needsAddress)
@@ -50,6 +53,8 @@ export function useDelivery(seen: CartBody) {
     shipTo: (to: DeliveryRequest) =>
       action.run(async () => {
         await deliver({ ...to, pickup: storesOf(sellers) })
+        setReplacedId(to.replaces)
+        if (to.replaces) addresses.reload()
         write(undefined)
       }),
     /** Without a store, the seller ships. */

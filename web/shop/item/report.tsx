@@ -3,7 +3,7 @@ import { Flag } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { REASON_LENGTH_MAX } from '../../../common/office/standing.ts'
 import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
-import { Button, Dialog, Field, Form, Notice, TextArea } from '../../kit/components.tsx'
+import { Button, Dialog, emailInput, Field, Form, Notice, TextArea } from '../../kit/components.tsx'
 import { useAction } from '../../kit/loading.tsx'
 import { fieldProblem, formProblem, hasCode } from '../../kit/words.ts'
 import { buyer, session } from '../buyer.ts'
@@ -68,8 +68,7 @@ function ReportForm({ itemId, onSent }: Props & { readonly onSent: () => void })
           <Field
             label="Your email (optional)"
             name="email"
-            type="email"
-            autocomplete="email"
+            {...emailInput}
             hint="Only to answer you. Both are deleted once the report is decided."
             problem={fieldProblem(error, 'email')}
           />

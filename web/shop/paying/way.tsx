@@ -1,6 +1,7 @@
 /** The choice between a card and paying the sellers at pickup. */
 import { useId, useState } from 'preact/hooks'
 import type { CartBody } from '../../../buyer/api.ts'
+import { entries, keepField } from '../entries.ts'
 
 /** `hosted`: by card, on the provider's page. */
 export type Way = 'card' | 'hosted' | 'pickup'
@@ -10,7 +11,11 @@ const cardWayOf = ({ paymentProvider }: CartBody): Way =>
 
 /** The card is chosen at first, if there is one. */
 export function useWayToPay(seen: CartBody): readonly [Way, (way: Way) => void] {
-  const [chosen, choose] = useState<Way>()
+  const [chosen, setChosen] = useState(entries().fields?.way)
+  const choose = (way: Way): void => {
+    keepField('way', way)
+    setChosen(way)
+  }
   const isAtPickup =
     seen.paymentProvider === 'pickup' || (seen.canPayAtPickup && chosen === 'pickup')
   return [isAtPickup ? 'pickup' : cardWayOf(seen), choose]
