@@ -53,17 +53,18 @@ export function addressIn(fields: Address): Address {
 /** As on an envelope, in the order of its country. The name is not always the first line. */
 export function addressLines(address: Address): string[] {
   const { name, line1, line2, city, region, postalCode, country } = address
-  const street = line2 ? `${line1}\n${line2}` : line1
   const fields: Readonly<Record<string, string | undefined>> = {
     N: name,
-    A: street,
+    A: line1,
+    B: line2,
     C: city,
     S: region,
     Z: postalCode,
   }
   const lines = layoutOf(country, city + line1)
+    .replace('A', line2 ? 'A/B' : 'A')
     .split('/')
     .map((letters) => [...letters].flatMap((letter) => fields[letter] || []).join(' '))
   const last = country === UNKNOWN_COUNTRY ? '' : countryName(country)
-  return [...lines, last].flatMap((line) => line.split('\n')).filter(Boolean)
+  return [...lines, last].filter(Boolean)
 }
