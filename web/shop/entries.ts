@@ -5,6 +5,7 @@
  */
 import type { Card } from '../../common/card.ts'
 import type { Address } from '../../common/orders/address.ts'
+import { stored } from '../kit/settings.ts'
 import { cart, session } from './buyer.ts'
 
 /** The address form. `replaces`: the id of the address that is being edited. */
@@ -24,25 +25,13 @@ type Entries = {
 
 type Kept = Entries & { readonly buyerId?: number | undefined }
 
-const key = 'agora address'
+const store = stored<Kept>('address', 'sessionStorage')
 
-let kept = read()
-
-function read(): Kept {
-  try {
-    return JSON.parse(sessionStorage.getItem(key) ?? 'null') ?? {}
-  } catch {
-    return {}
-  }
-}
+let kept = store.read() ?? {}
 
 function write(now: Kept): void {
   kept = now
-  try {
-    sessionStorage.setItem(key, JSON.stringify({ ...now, card: undefined }))
-  } catch {
-    // Without storage, it lasts until a reload.
-  }
+  store.write({ ...now, card: undefined })
 }
 
 export const entries = (): Entries => (kept.buyerId === session.holder.peek()?.id ? kept : {})

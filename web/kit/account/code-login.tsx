@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks'
 import { CODE_LASTS_MS } from '../../../common/email-codes.ts'
 import { isPaused } from '../../../roles/api/api-problem.ts'
 import { newKey } from '../client-runtime.ts'
-import { Button, Field, Form, Notice } from '../components.tsx'
+import { Button, emailInput, Field, Form, Notice } from '../components.tsx'
 import { LegalNote } from '../legal/pages.tsx'
 import { useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
@@ -76,10 +76,7 @@ function AddressStep({
       <Field
         label="Email"
         name="email"
-        inputMode="email"
-        autocomplete="email"
-        autocapitalize="none"
-        spellcheck={false}
+        {...emailInput}
         required
         defaultValue={first}
         onInput={(event) => setEmail(event.currentTarget.value)}

@@ -5,7 +5,7 @@ import { useState } from 'preact/hooks'
 import { isGeneratedUsername } from '../../../common/office/mail.ts'
 import type { EmailBody } from '../../../roles/api/account-bodies.ts'
 import type { EmailRequest } from '../../../roles/api/account-client.ts'
-import { Badge, Button, Dialog, Field, Form, Notice } from '../components.tsx'
+import { Badge, Button, Dialog, emailInput, Field, Form, Notice } from '../components.tsx'
 import { toast } from '../frame.tsx'
 import { Loaded, useAction } from '../loading.tsx'
 import type { Session } from '../session.ts'
@@ -145,8 +145,7 @@ function TaskDialog({ task, email: { address, pending }, ...dialog }: TaskProps)
         <Field
           label="Email address"
           name="email"
-          type="email"
-          autocomplete="email"
+          {...emailInput}
           required
           defaultValue={task === 'repeat' ? (pending ?? '') : ''}
           hint="We will send you a link to confirm it."

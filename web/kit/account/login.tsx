@@ -1,8 +1,7 @@
 /** The form that logs in or creates an account, and the one for a forgotten password. */
 import { useEffect, useState } from 'preact/hooks'
-import { isEmail } from '../../../common/office/mail.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
-import { Button, Choice, Field, Form, Notice } from '../components.tsx'
+import { Button, Choice, emailInput, Field, Form, Notice } from '../components.tsx'
 import { toast } from '../frame.tsx'
 import { LegalNote } from '../legal/pages.tsx'
 import { useAction } from '../loading.tsx'
@@ -159,8 +158,7 @@ function NewcomerFields({ session, email, error }: NewcomerProps) {
       <Field
         label="Email"
         name="email"
-        type="email"
-        autocomplete="email"
+        {...emailInput}
         defaultValue={email}
         hint="Optional. For order updates, and to reset a forgotten password."
         problem={fieldProblem(error, 'email')}
@@ -175,8 +173,8 @@ async function enter(
   isNew: boolean,
 ): Promise<void> {
   const [name, email, password] = [text('name').trim(), text('email').trim(), text('password')]
-  // Once the account exists, this form is gone and cannot show it.
-  if (email !== '' && !isEmail(email)) {
+  // Once the account exists, this form is gone and cannot show it. The server checks the rest.
+  if (email !== '' && !/^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(email)) {
     const errors = [{ path: 'email', message: 'must be an address like ada@example.com' }]
     throw new ApiProblem(400, { errors })
   }
