@@ -85,7 +85,10 @@ export const hasGotPart = ({ amount, postage, answered }: OrderReturn): boolean 
   amount !== undefined || (postage !== undefined && answered !== undefined)
 
 const goodsWords = {
-  nothing: { buyer: 'You need not send anything back.', seller: 'Nothing more is sent back.' },
+  nothing: {
+    buyer: 'You need not send anything back.',
+    seller: 'The buyer need not send anything back.',
+  },
   kept: { buyer: 'You keep the items.', seller: 'The buyer keeps the items.' },
   wanted: {
     buyer: 'If you still have the items, send them back to the seller.',

@@ -115,7 +115,7 @@ it('without a mail server, the outbox tells both sides what happens to an order 
   }
 })
 
-it('a parcel has a link to its carrier, and its seller hears if it never came [J25, J26]', async () => {
+it('a parcel has a link to its carrier, and its seller hears if it never came [J25, J26, R12]', async () => {
   const [other, email] = [await newBuyer(cluster.report), 'fay@buyers.example']
   await confirm(other, email, inOutbox)
   const { id } = await order('Floor Lamp', 1, other)
@@ -126,6 +126,10 @@ it('a parcel has a link to its carrier, and its seller hears if it never came [J
   await other.requestReturn(id, { reason: 'It never came.' })
   const claim = await inOutbox(sam, 'Not received')
   expect(claim.text).not.toMatch(/return|accept/i)
+  expect((await inOutbox(email, 'Request received')).text).toContain('Shipping: 5.00 USD')
+  await seller.decideReturn({ orderId: id, number: 1 }, { state: 'refunded' })
+  expect((await inOutbox(email, 'Refund approved')).text).toContain('You get 49.90 USD back.')
+  await inOutbox(email, 'Your refund of 49.90 USD')
   await Promise.all([inOutbox(email, 'Order confirmed'), inOutbox(sam, `New order ${id}:`)])
 })
 

@@ -76,7 +76,7 @@ export function ReturnDialog({ request: seen, state, ...props }: DecisionProps &
           required={state === 'accepted'}
           maxLength={orderLimits.reason}
           readOnly={isFixed}
-          hint={hints[state]}
+          hint={hints[state === 'declined' && order.boughtAt ? 'refunded' : state]}
         />
         <DecisionProblem decision={decision} />
         <Button

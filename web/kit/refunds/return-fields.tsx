@@ -1,7 +1,7 @@
 /** The fields in which a seller or the operator chooses what a return gets. */
 import { useState } from 'preact/hooks'
 import { capped, leftOf, postageLeftOf } from '../../../roles/api/order-money.ts'
-import { goodsText, type OrderReturn } from '../../../roles/api/order-progress.ts'
+import { claimedIn, goodsText, type OrderReturn } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { takesAllBack } from '../../../roles/api/withdrawal.ts'
 import { Check, Choice, Notice } from '../components.tsx'
@@ -50,18 +50,20 @@ export function useReturnRefund(
   const fields = (
     <fieldset class="stack bare" aria-label="What to refund" disabled={isFixed}>
       {claim.amount && <p>{returnMoneyText(claim)}</p>}
-      {!isShared(order) && !isWhole && (
+      {!isShared(order) && !isWhole && left > 0 && (
         <Choice label="How much" value={extent} options={extents} onChange={setExtent} />
       )}
       {isPrice ? (
         <>
           <p class="muted">{fate}</p>
-          <Check label="Restock items" isOn={restock} onChange={setRestock} />
+          {claimedIn(order, claim).length > 0 && (
+            <Check label="Restock items" isOn={restock} onChange={setRestock} />
+          )}
         </>
       ) : (
         <TypedField label="Amount" typed={typed} hint={fate} />
       )}
-      {isPart && <Notice tone="plain">{afterPart}</Notice>}
+      {isPart && !isShared(order) && <Notice tone="plain">{afterPart}</Notice>}
       {isOwed && (
         <p class="muted">
           The buyer returns all of the order, so the refund includes{' '}

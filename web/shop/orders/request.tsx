@@ -53,8 +53,7 @@ const kinds = {
     offer: returnable,
     send: buyer.requestReturn,
     label: 'Reason',
-    terms:
-      'The seller answers here. If it declines or refunds only a part, you can ask the marketplace to decide.',
+    terms: 'The seller answers here.',
     verb: 'Request return',
     outcome: () => 'The seller has your request.',
   },
@@ -63,8 +62,7 @@ const kinds = {
     offer: returnable,
     send: buyer.requestReturn,
     label: 'Anything to add (optional)',
-    terms:
-      'You send nothing back. The seller answers here. If it declines or refunds only a part, you can ask the marketplace to decide.',
+    terms: 'You send nothing back. The seller answers here.',
     verb: 'Ask for a refund of',
     outcome: () => 'The seller has your request.',
   },
@@ -80,7 +78,13 @@ type Props = {
   readonly onClose: () => void
 }
 
-function termsAtPickup(order: OrderBody, kind: RequestKind): string {
+function termsOf(order: OrderBody, kind: RequestKind): string {
+  const { terms, offer } = kinds[kind]
+  // A partner's answer cannot be appealed.
+  if (offer === returnable && !order.soldBy) {
+    return `${terms} If it declines or refunds only a part, you can ask the marketplace to decide.`
+  }
+  if (offer === returnable || !order.atPickup) return terms
   const money = isUnpaid(order)
     ? 'You do not pay for these items.'
     : 'The shop hands their price back to you.'
@@ -95,7 +99,7 @@ async function reportRefund(before: OrderBody, decided: OrderBody): Promise<void
 }
 
 export function RequestDialog({ kind, order, onChange, onClose }: Props) {
-  const { title, offer, send, label, terms, verb, outcome } = kinds[kind]
+  const { title, offer, send, label, verb, outcome } = kinds[kind]
   const opening = kind === 'missing' ? `${NEVER_CAME} ` : ''
   // As when it was opened. If the order changes meanwhile, the server says what no longer works.
   const [offered] = useState(() => offer(order))
@@ -130,7 +134,7 @@ export function RequestDialog({ kind, order, onChange, onClose }: Props) {
           autocomplete="off"
           required={kind === 'return'}
           maxLength={orderLimits.reason - opening.length}
-          hint={order.atPickup && offer === cancellable ? termsAtPickup(order, kind) : terms}
+          hint={termsOf(order, kind)}
           problem={fieldProblem(error, 'reason')}
         />
         <ExpectedRefund order={order} kind={kind === 'ask' ? 'cancel' : kind} lines={lines} />

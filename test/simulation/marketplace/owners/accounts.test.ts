@@ -36,7 +36,13 @@ it('each side is told once, also of what happens before the owner has the addres
   const { problems, reached } = await run(story([2], { actions }), watching(collect))
   expect([problems, reached.length]).toEqual([[], 3])
   const told = [...written].map(({ role, cause }) => `${role}: ${cause.kind}`)
-  const expected = ['buyer: cancellation', 'buyer: shipment', 'seller: order', 'seller: return']
+  const expected = [
+    'buyer: cancellation',
+    'buyer: return',
+    'buyer: shipment',
+    'seller: order',
+    'seller: return',
+  ]
   expect(told.sort()).toEqual(expected)
 })
 
