@@ -38,9 +38,14 @@ const plainLetters: Readonly<Record<string, string>> = {
 const ascii = /^[ -~]*$/
 
 export function fold(text: string): string {
-  if (ascii.test(text)) return text.toLowerCase()
+  return ascii.test(text) ? text.toLowerCase() : withoutAccents(withoutCase(text))
+}
+
+const withoutCase = (text: string): string => foldCase(foldCase(text.replace(marks, ' ')))
+
+function withoutAccents(text: string): string {
   return (
-    foldCase(foldCase(text.replace(marks, ' ')))
+    text
       .normalize('NFD')
       .replace(accents, '')
       .normalize('NFC')
@@ -49,6 +54,45 @@ export function fold(text: string): string {
       // Katakana as hiragana, which are the same syllables.
       .replace(/[ァ-ヶ]/g, (kana) => String.fromCharCode(kana.charCodeAt(0) - 0x60))
   )
+}
+
+/** These are also written as two letters. */
+const digraphs: Readonly<Record<string, string>> = {
+  ä: 'ae',
+  ö: 'oe',
+  ő: 'oe',
+  ø: 'oe',
+  ü: 'ue',
+  ű: 'ue',
+  å: 'aa',
+  đ: 'dj',
+}
+
+/**
+ * The folded text, and then its other spellings. Two words are the same if they share one: `Müsli`
+ * has `musli` and `muesli`, and so has `Muesli`.
+ */
+export function spellingsOf(text: string): string[] {
+  if (ascii.test(text)) return withContracted([text.toLowerCase()])
+  const lower = withoutCase(text)
+  const spelledOut = lower.replace(/[äöőøüűåđ]/g, (letter) => digraphs[letter] ?? letter)
+  return withContracted([...new Set([lower, spelledOut])].map(withoutAccents))
+}
+
+/** The second letter of what may be a digraph. `queen`, `Feuer`, `blue` and `shoes` have none. */
+const secondLetter = /(?:(?<=[ao]|(?<![aeq])u)e|(?<=a)a)(?!s?$)/g
+
+/**
+ * Only a guess can say that `ue` stands for `ü`. It would often be wrong in a word of four letters,
+ * or its plural: a `poet` is no `pot`.
+ */
+function withContracted(spellings: string[]): string[] {
+  const [folded = ''] = spellings
+  if (!/[aou]e|aa/.test(folded)) return spellings
+  const contracted = folded.replace(/[a-z]{4}(?!s\b)[a-z]+/g, (word) =>
+    word.replace(secondLetter, ''),
+  )
+  return spellings.includes(contracted) ? spellings : [...spellings, contracted]
 }
 
 /** Those that write no spaces between words, for a character class. */

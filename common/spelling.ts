@@ -41,9 +41,13 @@ const endings = [
 /** What may be the English singular or plural of a word: `boxes`, `batteries`, `knives`. */
 export function singularsAndPlurals(word: string): string[] {
   if (word.length < 3) return []
-  const swap = (from: string, to: string): string[] =>
-    word.endsWith(from) ? [word.slice(0, word.length - from.length) + to] : []
-  return endings
-    .flatMap(([one, many]) => [...swap(one, many), ...swap(many, one)])
-    .filter(({ length }) => length >= 3)
+  const forms: string[] = []
+  const swap = (from: string, to: string): void => {
+    if (word.endsWith(from)) forms.push(word.slice(0, word.length - from.length) + to)
+  }
+  for (const [one, many] of endings) {
+    swap(one, many)
+    swap(many, one)
+  }
+  return forms.filter(({ length }) => length >= 3)
 }

@@ -1,5 +1,5 @@
 /** Compares the names of shops with what people type. Case and accents do not count. */
-import { fold, unspacedScripts } from '../../common/fold.ts'
+import { spellingsOf, unspacedScripts } from '../../common/fold.ts'
 
 /** Bounds the work of a search. A name has at most 32 characters. */
 const TERMS_MAX = 8
@@ -24,12 +24,14 @@ export type Name = {
 
 /** `L'Atelier Nord` has the words `latelier`, `nord`, `atelier` and `lateliernord`. */
 export function nameOf(text: string): Name {
-  const folded = fold(text)
-  const words = wordsOf(folded)
-  const parts = split(folded).filter((part) => part.length > 1)
-  const all = new Set([...words, ...parts, words.join('')])
+  const spellings = spellingsOf(text)
+  const all = spellings.flatMap((folded) => {
+    const words = wordsOf(folded)
+    return [...words, ...split(folded).filter((part) => part.length > 1), words.join('')]
+  })
+  const [own = ''] = spellings
   // Joining gives a flat string, which takes less memory than a concatenation.
-  return { key: words.join(' ') || folded, words: ['', ...all, ''].join(' ') }
+  return { key: wordsOf(own).join(' ') || own, words: ['', ...new Set(all), ''].join(' ') }
 }
 
 /** Undefined: the name does not match. Otherwise 0 if it begins with the search, or else 1. */
@@ -43,12 +45,18 @@ export function matcherFor(search: string, withTypo: boolean): Matcher {
   if (typed.length === 0) return (name) => (name.key.startsWith(key) ? 0 : undefined)
   const telling = typed.filter((term) => !fillers.has(term))
   const terms = (telling.length > 0 ? telling : typed).slice(0, TERMS_MAX)
-  const sought = terms.map((term) => (unspaced.test(term) ? term : ` ${term}`))
+  // Spellings differ only in letters, so each has the same words at the same places.
+  const spellings = spellingsOf(search.trim()).map(wordsOf)
+  const sought = terms.map((term) =>
+    [...new Set(spellings.map((words) => words[typed.indexOf(term)] ?? term))].map((one) =>
+      unspaced.test(one) ? one : ` ${one}`,
+    ),
+  )
   const typosMax = withTypo && key.length >= typoLengthsMin.search ? 1 : 0
   return (name) => {
     let typos = 0
     for (let place = 0; place < terms.length; place += 1) {
-      if (name.words.includes(sought[place] as string)) continue
+      if (sought[place]?.some((one) => name.words.includes(one))) continue
       typos += 1
       if (typos > typosMax || !almostHas(name.words, terms[place] as string)) return undefined
     }

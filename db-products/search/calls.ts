@@ -23,7 +23,7 @@ import { phraseFromText, phraseOf, phraseText } from './index/phrase.ts'
 import { type Rank, serialOf, type Sort } from './ranking.ts'
 import type { Query } from './index/search-index.ts'
 import type { Filters } from './index/segment.ts'
-import { termsAskedFor } from './terms.ts'
+import { spellerFor, termsAskedFor } from './terms.ts'
 import type { Offered, Variants } from './variants.ts'
 import { byNamesBit, type TermCounts, weighingFromText, weighingText } from './weighing.ts'
 
@@ -84,7 +84,8 @@ const searchRequest = z
     const isByNames = words !== undefined && order.sort === undefined
     // A list keeps the phrase with which it has begun.
     const phrase = at ? at[4] : isByNames ? phraseOf(keywords, words) : undefined
-    return { filters, after, weighing, phrase, limit, withRanks, speltRight, withoutSellers }
+    const wording = { phrase, speller: spellerFor(keywords) }
+    return { filters, after, weighing, ...wording, limit, withRanks, speltRight, withoutSellers }
   })
 
 const { query } = declarersWith<WithFollower>()
@@ -120,6 +121,7 @@ async function searchItems(
     after,
     weighing,
     phrase,
+    speller,
     limit,
     withRanks,
     speltRight,
@@ -145,6 +147,7 @@ async function searchItems(
     count: limit + 1,
     weighing,
     phrase: phrase ?? null,
+    speller,
     knownElsewhere,
   }
   const byWords = words && index.find(words, query)

@@ -4,6 +4,7 @@
  *
  * - A word is a term. So are the parts of one with a hyphen or apostrophe, and the parts together:
  *   `wi`, `fi`, `wifi`.
+ * - An item has each word in all its spellings: `Müsli` is `musli` and `muesli`.
  * - People write a number and its unit as one word or as two: `500ml`, `500 ml`. An item has the
  *   terms of both.
  * - Some languages write no spaces between words. There, each character is a term, and each pair of
@@ -11,7 +12,7 @@
  * - An emoji is a term, and so is any other symbol: `c++` is `c` and `+`.
  * - Punctuation is a term only in a text that has no others, such as the keyword `?!`.
  */
-import { fold, unspacedScripts } from '../../common/fold.ts'
+import { fold, spellingsOf, unspacedScripts } from '../../common/fold.ts'
 import { nfc } from '../../common/unicode.ts'
 
 /** Bounds the work of a search. Nobody describes an item in more words. */
@@ -52,7 +53,9 @@ export function termsOfItem(name: string, keywords: readonly string[]): string[]
 
 /** In all their spellings, each once. */
 export function termsOfText(text: string): string[] {
-  return terms(spellings(fold(text)), (characters) => [...characters, ...pairs(characters)])
+  const texts: string[] = []
+  for (const spelling of spellingsOf(text)) texts.push(...spacings(spelling))
+  return terms(texts, (characters) => [...characters, ...pairs(characters)])
 }
 
 /** `found`, or if there are none, whatever stands between the spaces of the text. */
@@ -63,12 +66,38 @@ function orSigns(found: string[], text: string): string[] {
     .flatMap((signs) => (signs === '' ? [] : shortened(signs)))
 }
 
-/** The words of an item as they are written. Others are compared with them. */
-export function wordsOfItem(name: string, keywords: readonly string[]): string[] {
-  // Only words can be misspelt.
-  return terms([name, ...keywords].map(fold), () => []).filter((term) =>
-    /^[\p{L}\p{N}\p{M}]{3}/u.test(term),
+type ItemWords = {
+  /** In all their spellings. What people type is compared with them. */
+  readonly words: readonly string[]
+  /** The spellings that the item does not use itself: `muesli` for `Müsli`. */
+  readonly respelt: readonly string[]
+}
+
+export function wordsOfItem(name: string, keywords: readonly string[]): ItemWords {
+  const texts = [name, ...keywords].map(spellingsOf)
+  const written = terms(
+    texts.map(([own = '']) => own),
+    () => [],
   )
+  const others = terms(texts.filter(({ length }) => length > 1).flat(), () => [])
+  const respelt = others.filter((word) => !written.includes(word))
+  // Only words can be misspelt.
+  const words = [...written, ...respelt].filter((term) => /^[\p{L}\p{N}\p{M}]{3}/u.test(term))
+  return { words, respelt }
+}
+
+/** Gives all spellings of a term, first the term itself. */
+export type Speller = (term: string) => readonly string[]
+
+/** Terms have no accents, so only the typed texts can tell that `ol` is also `oel`. */
+export function spellerFor(texts: readonly string[]): Speller {
+  const marked = texts
+    .filter((text) => !plain.test(text))
+    .flatMap((text) => text.split(/[^\p{L}\p{N}\p{M}]+/u))
+    .filter((word) => !plain.test(word))
+    .slice(0, askedTermsMax)
+    .map(spellingsOf)
+  return (term) => marked.find(([folded]) => folded === term) ?? spellingsOf(term)
 }
 
 /** The terms to look for. */
@@ -95,7 +124,7 @@ function withUnitsJoined(text: string): string {
  * is taken apart, but `A5` is not: single characters are in too many names. The last two are for
  * `10 x 15` and `2x500ml`.
  */
-function spellings(text: string): string[] {
+function spacings(text: string): string[] {
   if (!/\p{N}/u.test(text)) return [text]
   return [
     text,

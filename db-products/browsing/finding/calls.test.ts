@@ -82,9 +82,17 @@ describe('a search', () => {
     { name: 'Wi-Fi lamp, 500ml', keywords: ['torch'] },
     { name: 'Torch of another seller', seller_id: 8 },
     { name: 'Torch that is gone', is_removed: true },
+    { name: 'Müsli' },
+    { name: 'Muesli mit Oel' },
+    { name: 'Musli shot' },
   ])
 
   it.each([
+    ['müsli', [11, 10, 9]],
+    ['muesli', [11, 10, 9]],
+    ['musli', [11, 10, 9]],
+    ['öl müs', [10]],
+    ['shoe', []],
     ['torch', [1]],
     ['TOR creme', [1]],
     ['orch', []],

@@ -16,7 +16,7 @@ import { findBriefItems } from '../../items/brief.ts'
 import { asMarked, readMarkings } from '../../items/hidden.ts'
 import { itemList } from '../../items/messages.ts'
 import type { Marking } from '../../items/tables.ts'
-import { termsAskedFor } from '../../search/terms.ts'
+import { spellerFor, termsAskedFor } from '../../search/terms.ts'
 import {
   type Entry,
   type Facts,
@@ -99,8 +99,10 @@ type Wanted = {
 
 function wantedBy(filters: Request['filters'], due: readonly Marking[]): Wanted {
   const { sellerId, search, availability, category } = filters
-  const terms = termsAskedFor([search])
-  const beginnings = terms.map((term) => ` ${term}`)
+  const spellings = termsAskedFor([search]).map(spellerFor([search]))
+  const beginnings = spellings.map((all) => all.map((term) => ` ${term}`))
+  // A signature cannot ask for one word or another.
+  const terms = spellings.map(sharedBeginning)
   const asked = availability === 'all' ? [] : [availability]
   // Until a marking has ended, signatures do not say which items are hidden.
   const isBeingMarked = due.some((marking) => marking.sellerId === sellerId)
@@ -109,8 +111,14 @@ function wantedBy(filters: Request['filters'], due: readonly Marking[]): Wanted 
     passes: (item) =>
       (category === undefined || item.current_category === category) &&
       asked.every((state) => states[state](asMarked(item, due))),
-    hasWords: ({ words }) => beginnings.every((beginning) => words.includes(beginning)),
+    hasWords: ({ words }) => beginnings.every((all) => all.some((one) => words.includes(one))),
   }
+}
+
+function sharedBeginning([first = '', ...others]: readonly string[]): string {
+  let shared = first
+  while (!others.every((other) => other.startsWith(shared))) shared = shared.slice(0, -1)
+  return shared
 }
 
 /** The item whose SKU is the search comes first, because `A-1` also begins `A-10` to `A-199`. */

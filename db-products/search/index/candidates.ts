@@ -9,9 +9,10 @@ import type { Segment } from './segment.ts'
 /**
  * In hundredths of what the words are worth. A head is worth more than a plural and a long name cost
  * together. An aside loses more than a short name gains, so `laptop` puts even a long name without
- * that head above `Sleeve for laptop`.
+ * that head above `Sleeve for laptop`. Another spelling loses a little, so `muesli` puts `Muesli`
+ * above `Müsli`.
  */
-const bonus = { head: 35, aside: -20, neighbours: 25 }
+const bonus = { head: 35, aside: -20, neighbours: 25, respelt: -5 }
 
 type Weights = {
   readonly rarities: readonly number[]
@@ -35,13 +36,23 @@ export function candidatesFor(
   const rarities = terms.map((_, term) => given[term] ?? 1)
   const search = { terms, rarities, marked: segments.map(({ marked }) => marked) }
   const words: Weighed[] = []
-  terms.forEach(({ forms, similar }, term) => {
+  terms.forEach(({ forms, similar, isSpeltRight, respelt }, term) => {
     for (const word of [...forms, ...similar]) {
       const weight = (rarities[term] as number) * (isRough ? word.roughWorth : word.worth)
       const weighed = { term, weight, postings: word.postings }
-      if (term === phrase?.head && word.part === 'named')
-        words.push(...byRole(weighed, word, search))
+      // As a head, `Holzschraube` would come before a long name with the word `Schraube` itself.
+      const hasRole = word.part === 'named' && (!isSpeltRight || forms.includes(word))
+      if (term === phrase?.head && hasRole) words.push(...byRole(weighed, word, search))
       else words.push(weighed)
+    }
+    if (phrase && respelt) {
+      // It counts once for all terms, with the bit after those of the neighbours.
+      const weight = (rarities[term] as number) * bonus.respelt
+      words.push({
+        term: terms.length + Math.max(1, phrase.order.length),
+        weight,
+        postings: respelt,
+      })
     }
   })
   const lighter = (a: Weighed, b: Weighed): number => a.weight - b.weight

@@ -83,13 +83,24 @@ export class Descriptions {
  */
 function endOfPlainWord(text: string, from: number): number {
   let end = from
-  while (end < text.length && isLetter(text.charCodeAt(end))) end += 1
+  for (; end < text.length && isLetter(text.charCodeAt(end)); end += 1) {
+    if (end > from && mayBeDigraph(text.charCodeAt(end - 1), text.charCodeAt(end))) return from
+  }
   const next = afterPunctuation(text, end)
   const isWhole = next === text.length || text.charCodeAt(next) <= 0x20
   return isWhole && end - from <= termLengthMax ? end : from
 }
 
 const isLetter = (code: number): boolean => (code | 0x20) >= 0x61 && (code | 0x20) <= 0x7a
+
+/** `ae`, `oe`, `ue` or `aa`, in either case. Such a word may have a second spelling. */
+function mayBeDigraph(first: number, second: number): boolean {
+  const one = first | 0x20
+  const next = second | 0x20
+  return next === 0x65
+    ? one === 0x61 || one === 0x6f || one === 0x75
+    : next === 0x61 && one === 0x61
+}
 
 function afterPunctuation(text: string, from: number): number {
   let end = from

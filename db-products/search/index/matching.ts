@@ -1,12 +1,21 @@
 /** Finds the words that stand for each term of a search, where they are, and what they are worth. */
 import { singularsAndPlurals } from '../../../common/spelling.ts'
+import { tellingLettersMin } from './compounds.ts'
 import { describedWordNear } from './described-typos.ts'
 import { findInEach, hashOf, type Posting } from './postings.ts'
 import type { Segment } from './segment.ts'
-import type { Vocabulary } from './vocabulary.ts'
+import type { Speller } from '../terms.ts'
+import type { Similar, Vocabulary } from './vocabulary.ts'
 
 /** In hundredths of what the term itself is worth in a name or a keyword. */
-const worth = { itself: 100, otherNumber: 90, similarMax: 80, guessed: 56, inDescription: 30 }
+const worth = {
+  itself: 100,
+  respelt: 95,
+  otherNumber: 90,
+  similarMax: 80,
+  guessed: 56,
+  inDescription: 30,
+}
 
 export type Word = {
   readonly text: string
@@ -22,17 +31,29 @@ export type Word = {
 }
 
 export type Term = {
-  /** Some item has it as it was typed, or is named with its singular or plural. */
+  /** Some item has it in any spelling, or is named with its singular or plural. */
   readonly isFound: boolean
+  /** It is found here or in another group. */
+  readonly isSpeltRight: boolean
   /** It is not found, but some item has a near word (see similarity.ts). */
   readonly isNear: boolean
-  /** The term itself, its singular and its plural. */
+  /** The term itself, its singular and its plural, in all spellings. */
   readonly forms: readonly Word[]
-  /** The most similar first. */
+  /** The same, by spelling. */
+  readonly bySpelling: readonly (readonly Word[])[]
+  /** By segment: the items whose names have it only in another spelling. */
+  readonly respelt: Word['postings'] | undefined
+  /** Corrections, the most similar first. Then compounds, the most frequent first. */
   readonly similar: readonly Word[]
 }
 
-type Words = { readonly segments: readonly Segment[]; readonly vocabulary: Vocabulary }
+type Words = {
+  readonly segments: readonly Segment[]
+  readonly vocabulary: Vocabulary
+  readonly speller: Speller
+  /** For each term. */
+  readonly compoundsMax: number
+}
 
 /** Each is told what holds in this index, and answers for the whole search, in all groups. */
 type Verdicts = {
@@ -42,56 +63,97 @@ type Verdicts = {
   isNear(here: boolean): boolean
 }
 
-export function lookUp(text: string, { segments, vocabulary }: Words, verdicts: Verdicts): Term {
+const lessened = (full: number): number => Math.round((full * worth.inDescription) / 100)
+
+/** Each adds the word to `found`, if some item has it there. */
+function findersIn(segments: readonly Segment[]) {
   const parts = {
     named: segments.map(({ named }) => named),
     described: segments.some(({ described }) => described.size > 0)
       ? segments.map(({ described }) => described)
       : [],
   }
-  const at = (part: Word['part'], word: string, own: number, rough = own): Word[] => {
-    const postings = findInEach(parts[part], hashOf(word))
-    return postings ? [{ text: word, part, worth: own, roughWorth: rough, postings }] : []
+  function at(part: Word['part'], found: Word[], text: string, own: number, rough = own): void {
+    const postings = findInEach(parts[part], hashOf(text))
+    if (postings === undefined) return
+    const named = found.at(-1)?.text === text ? found.at(-1) : undefined
+    found.push({ text, part, worth: own, roughWorth: rough, postings, named })
   }
-  const lessened = (full: number): number => Math.round((full * worth.inDescription) / 100)
-  const anywhere = (word: string, own: number, rough = own): Word[] => {
-    const named = at('named', word, own, rough)
-    const [described] = at('described', word, lessened(own), lessened(rough))
-    return described ? [...named, { ...described, named: named[0] }] : named
+  function anywhere(found: Word[], text: string, own: number, rough = own): void {
+    at('named', found, text, own, rough)
+    if (parts.described.length > 0) at('described', found, text, lessened(own), lessened(rough))
   }
-  const itself = anywhere(text, worth.itself)
-  const others = singularsAndPlurals(text)
-  const isNamed = (word: string): boolean => at('named', word, 0).length > 0
-  const isFound = itself.length > 0 || others.some(isNamed)
-  const isSpeltRight = verdicts.isFound(isFound)
-  const resembling = vocabulary
-    .similarTo(text, isSpeltRight, others)
-    .filter(({ word }) => !others.includes(word))
-  const forms = others.flatMap((word) => anywhere(word, worth.otherNumber, worth.itself))
-  const isNearName = resembling.some(({ word, isLoose }) => !isLoose && isNamed(word))
-  const isLost = !isSpeltRight && !isNearName && forms.length === 0
-  const guess = isLost ? describedWordNear(text, segments) : undefined
-  const guessed = guess === undefined ? [] : at('described', guess, lessened(worth.guessed))
-  const isNear = !isSpeltRight && (isNearName || guessed.length > 0)
-  const hidesLoose = verdicts.isNear(isNear)
-  const similar = resembling
-    .filter(({ isLoose }) => !(isLoose && hidesLoose))
-    .flatMap(({ word, similarity }, number) => {
-      const own = Math.round((similarity * worth.similarMax) / 100)
-      // A long text has some word that resembles any term. Only the best correction counts there.
-      return number === 0 && !isSpeltRight ? anywhere(word, own) : at('named', word, own)
-    })
-  return { isFound, isNear, forms: [...itself, ...forms], similar: [...guessed, ...similar] }
+  return { at, anywhere }
 }
 
-/** How many listings have the term, or else the word that is most similar to it. */
-export function listingsWith({ forms, similar }: Term, segments: readonly Segment[]): number {
-  let count = 0
-  for (const { postings, named } of forms.length > 0 ? forms : similar.slice(0, 1)) {
-    segments.forEach((segment, number) => {
-      const posting = postings[number]
-      if (posting !== undefined) count += segment.listingsIn(posting, named?.postings[number])
-    })
+export function lookUp(text: string, words: Words, verdicts: Verdicts): Term {
+  const { segments, vocabulary, speller, compoundsMax } = words
+  const { at, anywhere } = findersIn(segments)
+  const spellings = speller(text)
+  const bySpelling = spellings.map((spelling) => {
+    const found: Word[] = []
+    anywhere(found, spelling, spelling === text ? worth.itself : worth.respelt, worth.itself)
+    for (const word of singularsAndPlurals(spelling))
+      anywhere(found, word, worth.otherNumber, worth.itself)
+    return found
+  })
+  const forms = bySpelling.reduce((all, some) => all.concat(some))
+  const isFound = forms.some((form) => form.part === 'named' || spellings.includes(form.text))
+  const isSpeltRight = verdicts.isFound(isFound)
+  // Compounds depend on no verdict, so no new item hides them.
+  const compounds = vocabulary.compoundsOf(spellings, compoundsMax)
+  const all = isSpeltRight ? compounds : together(vocabulary.similarTo(text), compounds)
+  const resembling = all.filter(({ word }) => !forms.some((form) => form.text === word))
+  const isNamed = (word: string): boolean => segments.some(({ named }) => named.has(hashOf(word)))
+  const isNearName =
+    !isSpeltRight && resembling.some(({ word, isLoose }) => !isLoose && isNamed(word))
+  const isLost = !isSpeltRight && !isNearName && forms.length === 0
+  const guess = isLost ? describedWordNear(text, segments) : undefined
+  const similar: Word[] = []
+  if (guess !== undefined) at('described', similar, guess, lessened(worth.guessed))
+  const isNear = isNearName || similar.length > 0
+  const hidesLoose = verdicts.isNear(isNear)
+  const shown = resembling.filter(({ isLoose }) => !(isLoose && hidesLoose))
+  for (const [number, { word, similarity, isCompound }] of shown.entries()) {
+    const own = Math.round((similarity * worth.similarMax) / 100)
+    // A long text has some word that resembles any term. So only the best correction counts there,
+    // and the compounds of a long term.
+    const isCorrection = number === 0 && !isSpeltRight
+    if (isCorrection || (isCompound && text.length >= tellingLettersMin))
+      anywhere(similar, word, own)
+    else at('named', similar, word, own)
   }
-  return count
+  const respelt = findInEach(
+    segments.map(({ respelt }) => respelt),
+    hashOf(text),
+  )
+  return { isFound, isSpeltRight, isNear, forms, bySpelling, respelt, similar }
+}
+
+/** Each word once, in the order of the corrections. A compound is never loose. */
+function together(corrections: readonly Similar[], compounds: readonly Similar[]): Similar[] {
+  const all = new Map(corrections.map((one) => [one.word, one]))
+  for (const compound of compounds) {
+    const similarity = Math.max(compound.similarity, all.get(compound.word)?.similarity ?? 0)
+    all.set(compound.word, { ...compound, similarity })
+  }
+  return [...all.values()]
+}
+
+/** How many listings have the term in its commonest spelling, or else the most similar word. */
+export function listingsWith(
+  { forms, bySpelling, similar }: Term,
+  segments: readonly Segment[],
+): number {
+  const counts = (forms.length > 0 ? bySpelling : [similar.slice(0, 1)]).map((words) => {
+    let count = 0
+    for (const { postings, named } of words) {
+      segments.forEach((segment, number) => {
+        const posting = postings[number]
+        if (posting !== undefined) count += segment.listingsIn(posting, named?.postings[number])
+      })
+    }
+    return count
+  })
+  return Math.max(...counts)
 }

@@ -102,10 +102,17 @@ export const mark = {
   neighbours: (first: string, second: string): number => hashOf(`${first} ${second}`),
 }
 
-/** Each once. */
-export function marksOf({ words, heads, asides }: Name): number[] {
-  const neighbours = words.slice(1).map((word, at) => mark.neighbours(words[at] as string, word))
-  return [...new Set([...heads.map(mark.head), ...asides.map(mark.aside), ...neighbours])]
+/** Of one name in all its spellings, each once. */
+export function marksOf(spellings: readonly Name[]): number[] {
+  const marks = new Set<number>()
+  for (const { words, heads, asides } of spellings) {
+    for (const word of heads) marks.add(mark.head(word))
+    for (const word of asides) marks.add(mark.aside(word))
+    for (let at = 1; at < words.length; at += 1) {
+      marks.add(mark.neighbours(words[at - 1] as string, words[at] as string))
+    }
+  }
+  return [...marks]
 }
 
 /** Each word costs one of 20 points. A point is a hundredth of what a search's terms are worth. */

@@ -12,7 +12,7 @@ export type Phrase = {
   readonly order: readonly number[]
 }
 
-/** In scoring.ts, 24 terms, the asides and each pair of neighbours have one of 31 bits. */
+/** In scoring.ts, 24 terms, the asides, other spellings and 6 pairs each have one of 32 bits. */
 const orderMax = 7
 
 /** `terms`: those of the texts, at most 24. */

@@ -62,6 +62,7 @@ export class Postings {
 
   /** Undefined: no item has the term. */
   find(hash: number): Posting | undefined {
+    if (this.#waiting === undefined && this.#packed.hashes.length === 0) return undefined
     const at = indexOfHash(this.#packed, hash)
     if (at < 0 && !this.#waiting?.has(hash)) return undefined
     // A small integer is found faster than a hash.

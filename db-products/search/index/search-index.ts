@@ -6,6 +6,7 @@
  * rare word come first, and for a common word one segment is often enough.
  */
 import { assert } from '../../../common/assert.ts'
+import { spellingsOf } from '../../../common/fold.ts'
 import { candidatesFor } from './candidates.ts'
 import { Descriptions } from './descriptions.ts'
 import { listingsWith, lookUp } from './matching.ts'
@@ -17,7 +18,7 @@ import { compare, highestIn, Page, type Paging, type Rank } from '../ranking.ts'
 import { type Candidate, scoreItems, scoreOf } from './scoring.ts'
 import { type Filters, type IndexedItem, noListing, Segment } from './segment.ts'
 import { TermShare } from './term-share.ts'
-import { termsOfItem, wordsOfItem } from '../terms.ts'
+import { type Speller, termsOfItem, wordsOfItem } from '../terms.ts'
 import { Variants } from '../variants.ts'
 import { Vocabulary } from './vocabulary.ts'
 import { bitsOfTerm, type TermCounts, type Weighing, weigh } from '../weighing.ts'
@@ -28,6 +29,8 @@ export type Query = Paging & {
   readonly isGrouped?: boolean | undefined
   /** Undefined: the terms are in the order of typing. Null: the wording of names does not count. */
   readonly phrase?: Phrase | null | undefined
+  /** Undefined: the terms were typed without accents. */
+  readonly speller?: Speller | undefined
   /** Undefined: by the items of this index. */
   readonly weighing?: Weighing | undefined
   /** Without a weighing, for one of several groups: what the others know (see bitsOfTerm). */
@@ -45,6 +48,9 @@ export type FoundByTerms = Found & {
   readonly weighing: Weighing
   readonly counts: TermCounts
 }
+
+/** Bounds the work of a search. Its terms get equal shares. */
+const compoundsPerSearchMax = 2_000
 
 export class SearchIndex {
   readonly #segments: Segment[] = []
@@ -119,13 +125,17 @@ export class SearchIndex {
     const named = this.#namesShare.take(terms, sellerId, segment.namedBy[place] as number)
     segment.namedBy[place] = named.length
     segment.named.set(place, named)
+    const { words, respelt } = wordsOfItem(name, keywords)
     // Marks must not find an item by terms that are left out.
-    const wording = readName(title)
     const isWhole = named.length === terms.length
-    segment.setName(place, isWhole ? wording : { ...wording, words: [], heads: [], asides: [] })
+    const left = isWhole ? undefined : { words: [], heads: [], asides: [] }
+    segment.setName(
+      place,
+      spellingsOf(title).map((text) => ({ ...readName(text), ...left })),
+    )
+    segment.respelt.set(place, isWhole ? respelt.map(hashOf) : [])
     // Its counts of listings depend on these.
     segment.described.forget()
-    const words = wordsOfItem(name, keywords)
     const isEdit = place < segment.size
     // Faster than edits can bring new words.
     if (isEdit) this.#vocabulary.sweep(2 * (words.length + 1), (word) => this.#isInUse(word))
@@ -175,11 +185,14 @@ export class SearchIndex {
       query.weighing
         ? (query.weighing.known & bit) !== 0
         : bit !== 0 && (here || ((query.knownElsewhere ?? 0) & bit) !== 0)
+    const { speller = spellingsOf } = query
+    const compoundsMax = Math.floor(compoundsPerSearchMax / texts.length)
+    const words = { segments, vocabulary: this.#vocabulary, speller, compoundsMax }
     let known = 0
     const terms = texts.map((text, number) => {
       const { found, near } = bitsOfTerm(number, texts.length)
       const verdicts = { isFound: verdictOn(found), isNear: verdictOn(near) }
-      const term = lookUp(text, { segments, vocabulary: this.#vocabulary }, verdicts)
+      const term = lookUp(text, words, verdicts)
       known |= (term.isFound ? found : 0) | (term.isNear ? near : 0)
       return term
     })

@@ -47,6 +47,8 @@ export class Segment {
   /** Apart, so that new keywords for a thousand variants do not index their description again. */
   readonly named = new Postings()
   readonly described = new Postings()
+  /** The terms in `named` that the item itself spells in another way. */
+  readonly respelt = new Postings()
   /** Where words stand in the names, and how short these are: see names.ts. */
   readonly marked = new Postings()
   readonly brevities = new Uint8Array(segmentItems)
@@ -83,6 +85,7 @@ export class Segment {
     this.hasRoom = false
     this.named.pack()
     this.described.pack()
+    this.respelt.pack()
     this.marked.pack()
   }
 
@@ -100,11 +103,12 @@ export class Segment {
     bounds.priceMax = Math.max(bounds.priceMax, item.price)
   }
 
-  setName(place: number, name: Name): void {
-    const brevity = brevityOf(name)
+  /** `spellings`: of one name, first its own. */
+  setName(place: number, spellings: readonly Name[]): void {
+    const brevity = brevityOf(spellings[0] as Name)
     this.brevities[place] = brevity
     this.bounds.brevityMax = Math.max(this.bounds.brevityMax, brevity)
-    this.marked.set(place, marksOf(name))
+    this.marked.set(place, marksOf(spellings))
   }
 
   /** Whether the item has units for sale, and passes the filters. */

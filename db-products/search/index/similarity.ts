@@ -44,8 +44,14 @@ export function similarityByTwoSlips(term: string, word: string): number {
 
 /** `red` has `  r`, ` re`, `red` and `ed `. */
 export function trigramsOf(word: string): string[] {
-  const letters = [...`  ${word} `]
-  return letters.slice(2).map((last, at) => `${letters[at]}${letters[at + 1]}${last}`)
+  const trigrams: string[] = []
+  let [first, second] = [' ', ' ']
+  for (const last of `${word} `) {
+    trigrams.push(first + second + last)
+    first = second
+    second = last
+  }
+  return trigrams
 }
 
 /** As PostgreSQL's word_similarity(): the share of common trigrams, in the part that fits best. */

@@ -42,3 +42,20 @@ it.each([
   for (const word of ['shelf', 'tripod', 'lamp', 'shoe', 'trail', 'teapot']) vocabulary.add(word, 1)
   expect(vocabulary.similarTo(typed)[0]?.word).toBe(meant)
 })
+
+it('of more compounds than it may use, a search takes the most frequent [Q4]', () => {
+  const vocabulary = new Vocabulary()
+  const letters = [...'bcdfghklmnpqrstvwz']
+  const flood = letters.flatMap((a) => letters.map((b) => `${a}${b}schraube`))
+  for (const word of [...flood, 'holzschraube', 'holzschraube']) vocabulary.add(word, 1)
+  const found = vocabulary.compoundsOf(['schraube'], 50).map(({ word }) => word)
+  expect([found.length, found[0]]).toEqual([50, 'holzschraube'])
+})
+
+it('model numbers that begin with a word leave room for its compounds [Q4]', () => {
+  const vocabulary = new Vocabulary()
+  for (let number = 0; number < 500; number += 1) vocabulary.add(`quilt${number}`, 1)
+  vocabulary.add('babyquilt', 1)
+  const found = vocabulary.compoundsOf(['quilt'], 400).map(({ word }) => word)
+  expect([found.length, found.at(-1)]).toEqual([21, 'babyquilt'])
+})

@@ -4,6 +4,7 @@
  * words. Their trigrams find the candidates, and similarity.ts judges them.
  */
 import { oneSlipLettersMin, singularsAndPlurals } from '../../../common/spelling.ts'
+import { formsOf, isCode, similarityAsPart, stemsOf } from './compounds.ts'
 import {
   similarityByOneSlip,
   similarityByTrigrams,
@@ -20,12 +21,14 @@ const sellerShareMax = wordsMax / 10
 const wordsPerTrigramMax = 10_000
 /** Of the words with the most common trigrams, this many are compared with a term. */
 const comparedMax = 60
-/** How many similar words a search uses for one term. */
+/** How many corrections a search uses for one term, and how many codes that begin with it. */
 const similarMax = 20
 /** Shorter words resemble many others, so they must be more similar. */
 const longWordMin = 6
 /** Of the words about as long as a term, at most this many are checked for slips. */
 const checkedMax = 500
+/** Checking so many words is quicker than looking for a rarer trigram. */
+const rareEnough = 100
 /** A wrong letter changes three trigrams, so two slips leave all but this many. */
 const slippedTrigramsMax = 6
 
@@ -35,6 +38,8 @@ export type Similar = {
   readonly similarity: number
   /** See similarity.ts. A search uses loose words only if no item has a near one. */
   readonly isLoose?: true
+  /** The term is a part of it: see compounds.ts. */
+  readonly isCompound?: true
 }
 
 export class Vocabulary {
@@ -43,6 +48,8 @@ export class Vocabulary {
   readonly #words: string[] = []
   /** Of the words. Reading these is faster than reaching for each string. */
   readonly #lengths = new Uint8Array(wordsMax)
+  /** Likewise: see pairsOf(). */
+  readonly #pairs = new Int32Array(wordsMax)
   readonly #frequencies: number[] = []
   /** Whose share each word takes, and how much of it. */
   readonly #sellers: number[] = []
@@ -69,6 +76,7 @@ export class Vocabulary {
     this.#numbers.set(word, number)
     this.#words[number] = word
     this.#lengths[number] = word.length
+    this.#pairs[number] = pairsOf(word)
     this.#frequencies[number] = 1
     for (const trigram of new Set(trigramsOf(word))) {
       const numbers = this.#byTrigram.get(trigram)
@@ -106,26 +114,19 @@ export class Vocabulary {
   }
 
   /**
-   * The other words that a search for this term may use: its longer forms, and its singular or
-   * plural. If it may be misspelt, also words that resemble it. So a word that is spelt right brings
-   * few unrelated items. Near words come first, and the most similar first.
+   * The words that may be meant by a term that no item has. Near words come first, and the most
+   * similar first.
    */
-  similarTo(
-    term: string,
-    isSpeltRight = this.#numbers.has(term),
-    forms = singularsAndPlurals(term),
-  ): Similar[] {
+  similarTo(term: string): Similar[] {
     const trigrams = trigramsOf(term)
     const letters = trigrams.length - 1
-    if (letters < 3) return []
+    if (letters < oneSlipLettersMin) return []
     const wanted = new Set(trigrams)
     const least = letters >= longWordMin ? 0.4 : 0.5
-    const mayBeMisspelt = letters >= oneSlipLettersMin && !isSpeltRight
-    const found = mayBeMisspelt
-      ? this.#resembling(term, wanted, least)
-      : this.#longerForms(term, trigrams)
+    const found = this.#resembling(term, wanted, least)
+    const forms = singularsAndPlurals(term)
     // In a short word, a swap leaves too few trigrams to be found by.
-    const swapped = mayBeMisspelt ? withLettersSwapped(term) : []
+    const swapped = withLettersSwapped(term)
     const guessed = [...swapped, ...swapped.flatMap(singularsAndPlurals), ...forms]
     const words = new Set([
       ...guessed.filter((word) => this.#numbers.has(word)),
@@ -133,7 +134,7 @@ export class Vocabulary {
     ])
     words.delete(term)
     const judged = (word: string): Similar => {
-      const bySlip = mayBeMisspelt ? similarityByOneSlip(term, word) : 0
+      const bySlip = similarityByOneSlip(term, word)
       // `fly` has few trigrams of `flies`.
       const asWhole = forms.includes(word) ? Math.max(least, bySlip) : bySlip
       const isNear = asWhole > 0 || word.includes(term)
@@ -148,14 +149,53 @@ export class Vocabulary {
       .slice(0, similarMax)
   }
 
-  /** The most frequent words that begin with the term. They have all its trigrams but the last. */
-  #longerForms(term: string, trigrams: readonly string[]): number[] {
-    const longer = trigrams
-      .slice(0, -1)
-      .map((trigram) => this.#byTrigram.get(trigram) ?? [])
-      .reduce((shortest, list) => (list.length < shortest.length ? list : shortest))
-      .filter((number) => this.#words[number]?.startsWith(term))
-    return highest(longer, similarMax + 1, (number) => this.#frequencyOf(number))
+  /** The `count` most frequent words that have one of these spellings as a part, in that order. */
+  compoundsOf(spellings: readonly string[], count: number): Similar[] {
+    const byFrequency = (a: number, b: number): number =>
+      this.#frequencyOf(b) - this.#frequencyOf(a)
+    const similarities = new Map<number, number>()
+    for (const term of spellings) {
+      const forms = formsOf(term)
+      for (const stem of stemsOf(term, forms)) {
+        const numbers = this.#containing(stem)
+        // Bounds the work, even if a seller invents thousands of words that contain every term.
+        const judged =
+          numbers.length > 2 * count ? numbers.sort(byFrequency).slice(0, 2 * count) : numbers
+        for (const number of judged) {
+          const word = this.#words[number] as string
+          const similarity = word === term ? 0 : similarityAsPart(term, forms, word)
+          if (similarity > (similarities.get(number) ?? 0)) similarities.set(number, similarity)
+        }
+      }
+    }
+    const found: Similar[] = []
+    let codes = 0
+    for (const number of [...similarities.keys()].sort(byFrequency)) {
+      if (found.length === count) break
+      const word = this.#words[number] as string
+      // Hundreds of model numbers may begin alike.
+      if (isCode(word) && ++codes > similarMax) continue
+      found.push({ word, similarity: similarities.get(number) as number, isCompound: true })
+    }
+    return found
+  }
+
+  /** They are among the words with any of its trigrams. None if it has fewer than three letters. */
+  #containing(part: string): number[] {
+    let rarest: readonly number[] | undefined
+    for (const trigram of trigramsOf(part).slice(2, -1)) {
+      if (rarest !== undefined && rarest.length <= rareEnough) break
+      const numbers = this.#byTrigram.get(trigram)
+      if (numbers === undefined) return []
+      if (rarest === undefined || numbers.length < rarest.length) rarest = numbers
+    }
+    const [pairs, wanted] = [this.#pairs, pairsOf(part)]
+    const found: number[] = []
+    for (const number of rarest ?? []) {
+      if (((pairs[number] as number) & wanted) !== wanted) continue
+      if (this.#words[number]?.includes(part)) found.push(number)
+    }
+    return found
   }
 
   /**
@@ -193,6 +233,15 @@ export class Vocabulary {
   #frequencyOf(number: number): number {
     return this.#frequencies[number] as number
   }
+}
+
+/** A Bloom filter of a word's pairs of neighbouring letters. It has all bits of each of its parts. */
+function pairsOf(word: string): number {
+  let bits = 0
+  for (let at = 1; at < word.length; at += 1) {
+    bits |= 1 << (7 * word.charCodeAt(at - 1) + word.charCodeAt(at))
+  }
+  return bits
 }
 
 /** Highest first. Of equals, the earlier. */

@@ -11,7 +11,7 @@ import { seededRandom, shuffled } from '../../../common/random.ts'
 import { type Phrase, phraseOf } from '../../../db-products/search/index/phrase.ts'
 import { serialOf } from '../../../db-products/search/ranking.ts'
 import { SearchIndex } from '../../../db-products/search/index/search-index.ts'
-import { termsAskedFor } from '../../../db-products/search/terms.ts'
+import { spellerFor, termsAskedFor } from '../../../db-products/search/terms.ts'
 import { RefusedFile, readBytes } from '../../../platform/text-file.ts'
 import type { Report } from '../benchmark.ts'
 import { sum, table } from '../report.ts'
@@ -73,9 +73,12 @@ export async function measureRelevance(
     const gains = new Map(own.map(({ product, gain }) => [product, gain]))
     const ideal = discounted([...gains.values()].sort((a, b) => b - a))
     const terms = termsAskedFor([query]).sort()
+    const speller = spellerFor([query])
     const quality = (phrase: Phrase | null): number => {
       const asked = { filters: {}, sort: 'best', after: undefined, count: depth, phrase } as const
-      const found = index.find(terms, asked).ranks.map((rank) => products[serialOf(rank) - 1])
+      const found = index
+        .find(terms, { ...asked, speller })
+        .ranks.map((rank) => products[serialOf(rank) - 1])
       return discounted(found.map((one) => gains.get(one?.product ?? '') ?? 0)) / ideal || 0
     }
     whole.push(quality(phraseOf([query], terms)))

@@ -35,6 +35,16 @@ it.each(['bo', 'cooks', 'garden chair', 'the', '?!'])('%s means no category', (t
   expect(meaning(typed)).toEqual({ links: [] })
 })
 
+it.each([
+  ['oel', 'Öl'],
+  ['øl', 'Oel'],
+  ['fuss', 'Fuß'],
+  ['lodz', 'Łódź'],
+])('%s is the whole name of the shop %s', (typed, name) => {
+  const found = { items: [`${typed}ware`], shops: [name] }
+  expect(meaning(typed, found)).toMatchObject({ name, isFirst: true })
+})
+
 it('a word that items have is no misspelt category', () => {
   expect(meaning('boots', { items: ['Hiking boot'] })).toEqual({ links: [] })
 })

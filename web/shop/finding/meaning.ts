@@ -1,4 +1,5 @@
 /** Decides whether the words of a search mean a category or a shop, or only items. */
+import { spellingsOf } from '../../../common/fold.ts'
 import {
   isWithinSlips,
   oneSlipLettersMin,
@@ -9,11 +10,9 @@ import {
 /** How well typed words fit a text. The higher, the better. */
 const fit = { none: 0, misspelt: 1, begun: 2, whole: 3 }
 
-const wordsOf = (text: string): string[] =>
-  text
-    .toLowerCase()
-    .normalize('NFKD')
-    .replace(/[\u0300-\u036f'’]/g, '')
+const wordsOf = (folded: string): string[] =>
+  folded
+    .replace(/['’]/g, '')
     .split(/[^\p{L}\p{N}\p{M}]+/u)
     .filter((word) => !['', 'and', 'the', 'of', 'for'].includes(word))
 
@@ -33,13 +32,16 @@ function fitOfWord(typed: string, word: string): number {
   return isMisspelt ? fit.misspelt : fit.none
 }
 
-/** That of the typed word that fits worst. */
+/** That of the typed word that fits worst, in the spelling that fits best. */
 function fitOf(typed: string, text: string): number {
-  const words = wordsOf(text)
-  const fits = wordsOf(typed).map((one) =>
-    Math.max(fit.none, ...words.map((word) => fitOfWord(one, word))),
-  )
-  return fits.length === 0 ? fit.none : Math.min(...fits)
+  const words = spellingsOf(text).flatMap(wordsOf)
+  const bySpelling = spellingsOf(typed).map((spelling) => {
+    const fits = wordsOf(spelling).map((one) =>
+      Math.max(fit.none, ...words.map((word) => fitOfWord(one, word))),
+    )
+    return fits.length === 0 ? fit.none : Math.min(...fits)
+  })
+  return Math.max(...bySpelling)
 }
 
 /** A category or a shop, and the filter that gives its items. */
