@@ -12,6 +12,7 @@ it.each([
   ['山田', { collector: '山田花子' }, true],
   ["o'brien mueller", { collector: 'Zoë O’Brien-Müller' }, true],
   ['obrien', { collector: 'Zoë Oʼbrien' }, true],
+  ['aase djuric', { collector: 'Åse Đurić' }, true],
   [',', { collector: 'Ada' }, false],
 ])('"%s" finds %j: %s [J23]', (search, fields, isFound) => {
   expect(isFoundBy(search, orderOf(fields))).toBe(isFound)

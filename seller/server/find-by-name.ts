@@ -16,6 +16,7 @@ const plain = (text: string): string =>
   fold(text)
     .replace(/[^\p{L}\p{M}\p{N}]|\p{Lm}/gu, '')
     .replace(/([aou])e/g, '$1')
+    .replace(/(?<=a)a|(?<=d)j/g, '')
 
 /** Whether `search` is the order's pickup code, or each of its words is part of the name. */
 export function isFoundBy(search: string, { pickupCode, collector, address }: OrderBody): boolean {

@@ -1,4 +1,5 @@
-/** Finds items by what a scanner or a cashier types: an id, an SKU or a barcode. */
+/** Finds items by what a scanner or a cashier types: an id, an SKU, a barcode or a name. */
+import { spellingsOf } from '../../common/fold.ts'
 import type { TillShelf } from '../../common/stores.ts'
 
 export type Coded = Pick<TillShelf, 'itemId' | 'name' | 'sku' | 'barcode'> & {
@@ -46,6 +47,17 @@ export function itemsWithCode<Item extends Coded>(typed: string, items: readonly
   const exact = among(index.exact, typed.trim())
   const found = exact.length > 0 ? exact : among(index.alike, typed.trim().toLowerCase())
   return currentOf(found)
+}
+
+/** Folding all names for each typed letter would be slow. */
+const spelledNames = new WeakMap<readonly Coded[], readonly string[]>()
+
+/** Those whose name contains each typed word, in any spelling. */
+export function itemsNamed<Item extends Coded>(typed: string, items: readonly Item[]): Item[] {
+  const names = spelledNames.get(items) ?? items.map(({ name }) => spellingsOf(name).join('\n'))
+  spelledNames.set(items, names)
+  const words = typed.split(/\s+/).map(spellingsOf)
+  return items.filter((_, at) => words.every((all) => all.some((one) => names[at]?.includes(one))))
 }
 
 /** A removed item keeps its barcode and its name, which its successor may have, too. */

@@ -1,7 +1,7 @@
 /** Finds the items of a store by name, id, SKU or barcode. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import { itemsWithCode } from '../../seller/till/codes.ts'
+import { itemsNamed, itemsWithCode } from '../../seller/till/codes.ts'
 import type { Shelf } from '../../seller/till/view.ts'
 import { Field } from '../kit/components.tsx'
 
@@ -17,10 +17,8 @@ type Props = {
 export function Finder({ shelves, onEnter, children }: Props) {
   const [typed, setTyped] = useState('')
   const find = (text: string): readonly Shelf[] => {
-    const words = text.toLowerCase().trim().split(/\s+/)
     const byCode = text.trim() === '' ? [] : itemsWithCode(text, shelves)
-    if (byCode.length > 0) return byCode
-    return shelves.filter(({ name }) => words.every((word) => name.toLowerCase().includes(word)))
+    return byCode.length > 0 ? byCode : itemsNamed(text, shelves)
   }
   const found = find(typed)
   return (

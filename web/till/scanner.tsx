@@ -4,7 +4,7 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
-import { itemsWithCode } from '../../seller/till/codes.ts'
+import { itemsNamed, itemsWithCode } from '../../seller/till/codes.ts'
 import type { Shelf } from '../../seller/till/view.ts'
 import { Button, Dialog } from '../kit/components.tsx'
 import { addScanned, forgetMissed, missed, scanTaker } from './basket.ts'
@@ -23,10 +23,7 @@ function codeIn(keys: string, field: HTMLInputElement | undefined): string | und
   if (field.type !== 'search') return /^\d{0,6}$/.test(keys) ? undefined : keys
   const typed = field.value.trim()
   const known = [typed, keys].find((code) => code !== '' && itemsWith(code).length > 0)
-  const words = typed.toLowerCase().split(/\s+/)
-  const isName = view.value?.shelves.some(({ name }) =>
-    words.every((word) => name.toLowerCase().includes(word)),
-  )
+  const isName = itemsNamed(typed, view.value?.shelves ?? []).length > 0
   return known ?? (isName ? undefined : keys || typed)
 }
 
