@@ -42,7 +42,10 @@ export function codeTests(visit: () => Visit, mailbox: () => Mailbox): void {
   it('the shop offers a username while the mail server is down [A22]', async () => {
     const [page, username] = [await atCheckoutAsGuest(), newUsername()]
     mailbox().answer = (_, to) => (to === emailOf(username) ? 451 : undefined)
-    onTestFinished(() => void (mailbox().answer = () => undefined))
+    const mend = (): void => {
+      mailbox().answer = () => undefined
+    }
+    onTestFinished(mend)
     await page.getByLabel('Email', { exact: true }).fill(emailOf(username))
     await press(page, 'Email me a code')
     await see(page, 'No email can be sent at the moment. You can go on with a username')
@@ -55,7 +58,7 @@ export function codeTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await press(page, /^Pay \$/)
     await see(page, 'Order confirmed')
 
-    mailbox().answer = () => undefined
+    mend()
     const later = await openShop('/orders')
     await enterWithCode(later, mailbox(), emailOf(username))
     await see(later, 'Are orders missing?')
