@@ -8,17 +8,28 @@ export const NEVER_CAME = 'It never came.'
 export const neverCame = ({ reason }: { readonly reason: string }): boolean =>
   reason.startsWith(NEVER_CAME)
 
-type Claim = {
+type Claim<Item> = {
   readonly state: string
   readonly reason: string
-  readonly lines: readonly { readonly quantity: number }[]
+  /** It has got a part, and its units can be claimed again. */
+  readonly amount?: unknown
+  readonly lines: readonly (Item & { readonly quantity: number })[]
 }
 
 /** Whether these claims say that nothing of an order has come. Then its shipping was for nothing. */
-export function isAllMissing(lines: readonly LineUnits[], claims: readonly Claim[]): boolean {
-  const missing = claims.filter((one) => neverCame(one) && one.state !== 'declined')
-  const expected = lines.map(({ quantity, cancelled }) => ({ quantity: quantity - cancelled }))
-  return unitsIn(missing.flatMap((one) => one.lines)) >= unitsIn(expected)
+export function isAllMissing<Item>(
+  lines: readonly (Item & LineUnits)[],
+  claims: readonly Claim<Item>[],
+  idOf: (item: Item) => unknown,
+): boolean {
+  const missing = claims
+    .filter((one) => neverCame(one) && one.state !== 'declined')
+    .filter((one) => one.state === 'requested' || !one.amount)
+    .flatMap((one) => one.lines)
+  return lines.every(
+    (line) =>
+      unitsIn(missing.filter((one) => idOf(one) === idOf(line))) >= line.quantity - line.cancelled,
+  )
 }
 
 /** For the answer to a return. Without a choice, a claim gets the shipping if it asks for that. */

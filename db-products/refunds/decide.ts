@@ -137,7 +137,9 @@ function withUnitsMoved(
   { shipped, open, by, postage, amount, amounts = [] }: RefundPlan,
 ): { readonly order: SellerOrderRow; readonly wanted: Wanted } {
   // Only its owner answers the returns of a copy.
-  const answered = order.origin ? { order, amounts: [] } : answeringClaims(order, shipped, by)
+  const answered = order.origin
+    ? { order, amounts: [] }
+    : answeringClaims(order, shipped, { by, postage })
   const returned = counting(answered.order, 'returned', shipped)
   const lines = plus(shipped, open)
   const wanted = { lines, postage, amount, amounts: [...amounts, ...answered.amounts] }

@@ -116,5 +116,8 @@ function takesPostage(order: OrderBody, kind: BuyersRequest, lines: OrderUnits):
   if (kind === 'withdraw')
     return unitsBy(order, (line) => line.open + line.shipped - line.returned, lines).length === 0
   const claim = { state: 'requested', reason: NEVER_CAME, lines }
-  return kind === 'missing' && isAllMissing(order.lines, [...order.returns, claim])
+  return (
+    kind === 'missing' &&
+    isAllMissing(order.lines, [...order.returns, claim], ({ itemId }: OrderUnits[number]) => itemId)
+  )
 }

@@ -6,6 +6,7 @@ import { z } from 'zod'
 import { type Outcome, succeed } from '../../../common/errors.ts'
 import { stateOf } from '../../../common/orders/orders.ts'
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
 import { command } from '../../declare.ts'
 import * as field from '../../fields.ts'
 import { putOrder } from '../../fulfilment/changes.ts'
@@ -14,7 +15,14 @@ import { withoutWords } from '../../orders/erased.ts'
 import { mailChanges } from '../../orders/mails.ts'
 import { holdsFor } from '../../orders/money/bank.ts'
 import { orderAt, ordersOfPurchase, withRequest } from '../../orders/rows.ts'
-import type { OrderLine, ReplicaSync, SellerOrderRow, Shipment } from '../../orders/tables.ts'
+import {
+  endingsSinceVersion,
+  type OrderLine,
+  type ReplicaSync,
+  type Return,
+  type SellerOrderRow,
+  type Shipment,
+} from '../../orders/tables.ts'
 import { followingRefunds } from '../../refunds/recovery/units.ts'
 import { type OwnersWord, takeOwnersWord } from '../../refunds/trades.ts'
 import { buyingKey, ofTrade, putTrade, tradeAt } from '../../trades/trades.ts'
@@ -55,8 +63,10 @@ async function takeNews(
   const found = (await ordersOfPurchase(purchaseId, tables))
     .filter(isCopy)
     .find(({ sharing }) => sharing.partner === partner && sharing.sellerId === sellerId)
+  const tellsAll = await isGroupAt(endingsSinceVersion, tables)
   if (found === undefined || update === null) {
-    if (found) await putOrder(givenUp(found), tables)
+    const ended = found && (await putOrder(givenUp(found), tables))
+    if (found && ended && tellsAll) await mailChanges(found, ended, tables)
     // The owner need not tell us again.
     return succeed({ revision: 0, shipments: SHIPMENTS_MAX })
   }
@@ -65,7 +75,8 @@ async function takeNews(
   const updated = withHolds(isAnswer ? { ...found, sharing: answered } : found, update, isAnswer)
   const shipments = update.revision < known ? found.shipments : shipmentsWith(found, update)
   if (update.revision > known) {
-    const changed = withUpdate({ ...updated, shipments }, update)
+    const told = withUpdate({ ...updated, shipments }, update)
+    const changed = tellsAll ? { ...told, returns: told.returns.map(withStage) } : told
     const copy = found.sharing.isErased ? withoutWords(changed, 'buyer') : changed
     await putOrder(followingRefunds(copy), tables)
     await refundAsUpdated(copy, update, tables)
@@ -117,6 +128,12 @@ function withUpdate(copy: Copy, update: OrderUpdate): SellerOrderRow & Pick<Copy
   const lines = copy.lines.map((line) => lineWith(line, update))
   const returns = copy.returns.map((one, place) => ({ ...one, ...update.returns[place] }))
   return { ...withCancellationOf({ ...copy, lines, returns }, update), sharing }
+}
+
+/** The owner sends no stage. Its words about an open return say where to send the goods. */
+function withStage({ stage: _, ...one }: Return): Return {
+  const instructions = one.state === 'requested' && (one.answer || one.instructions)
+  return instructions ? { ...one, stage: 'accepted', instructions, answer: '' } : one
 }
 
 function lineWith(line: OrderLine, { lines }: OrderUpdate): OrderLine {

@@ -96,14 +96,27 @@ const takesAllBack = (order: Paid, claim: Return): boolean =>
   claim.isWithdrawal === true &&
   minus(plus(keptOf(order), openOf(order)), unitsOfClaim(order, claim)).length === 0
 
-/** If nothing of an order has come, its latest open claim asks for the postage, too. */
+/**
+ * While nothing of an order has come, one of its claims asks for the postage, too: the latest that is
+ * open, or else the latest that is refunded, which can then be appealed.
+ */
 export function withPostageClaimed<Order extends Paid>(order: Order): Order {
   const { lines, returns } = order
-  const claim = returns.findLast((one) => isOpen(one) && neverCame(one))
-  if (!claim || claim.withPostage || postageLeft(order) === 0) return order
-  if (!isAllMissing(lines, returns)) return order
-  const asking = { ...claim, withPostage: true } as const
-  return { ...order, returns: returns.with(returns.indexOf(claim), asking) }
+  const claims = returns.filter((one) => neverCame(one) && one.state !== 'declined')
+  if (claims.length === 0 || postageLeft(order) === 0) return order
+  const replacing = (claim: Return, now: Return): Order => ({
+    ...order,
+    returns: returns.with(returns.indexOf(claim), now),
+  })
+  const marked = claims.find(({ withPostage }) => withPostage)
+  if (isAllMissing(lines, claims, ({ serial }: Units) => serial)) {
+    const claim = claims.findLast(isOpen) ?? claims.at(-1)
+    return marked || !claim ? order : replacing(claim, { ...claim, withPostage: true })
+  }
+  // A part has turned up. An answer or an appeal that was about the postage stays as it is.
+  if (!marked || !isOpen(marked) || marked.stage === 'appealed') return order
+  const { withPostage: _, ...unmarked } = marked
+  return replacing(marked, unmarked)
 }
 
 /** An amount is all that is paid, unless the answer adds the postage. */
@@ -231,13 +244,16 @@ export function withNewClaim(order: SellerOrderRow, added: Return): SellerOrderR
 export function answeringClaims(
   order: SellerOrderRow,
   refunded: readonly Units[],
-  by: Decider,
+  { by, postage }: { readonly by: Decider; readonly postage: number },
 ): { readonly order: SellerOrderRow; readonly amounts: LineAmount[] } {
   let left = refunded
   const amounts: LineAmount[] = []
   const returns = order.returns.map((one): Return => {
     const taken = isOpen(one) ? atMost(claimedIn(one), left) : []
-    if (taken.length === 0) return one
+    const owed = isOpen(one) ? postageOfClaim(order, one) : 0
+    // An appeal may be about the postage alone.
+    const getsPostage = owed > 0 && postage >= owed && claimedIn(one).length === 0
+    if (taken.length === 0 && !getsPostage) return one
     left = minus(left, taken)
     amounts.push(...deductionFor(order, one, taken))
     const answered = plus(one.answered ?? [], taken)

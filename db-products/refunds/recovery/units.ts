@@ -34,7 +34,9 @@ export function following(
   { rules, answersClaims }: { readonly rules: Rules; readonly answersClaims: boolean },
 ): SellerOrderRow {
   const back = atMost(repaid, keptOf(order))
-  const answered = answersClaims ? answeringClaims(order, back, 'operator').order : order
+  const answered = answersClaims
+    ? answeringClaims(order, back, { by: 'operator', postage: 0 }).order
+    : order
   const ended = ending(answered, repaid)
   const hasCancelled = atMost(minus(repaid, back), openOf(order)).length > 0
   // A restored order may have been shipped since, and then its postage is spent.

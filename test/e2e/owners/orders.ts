@@ -98,8 +98,13 @@ export function orderTests(three: () => Three): void {
         lines: [{ itemId: copy.id, quantity: 1 }],
       })
       await shows(seller, { state: 'shipped', address: null, returns: [{ reason: 'Too dim.' }] })
+      const instructions = 'Send it to Mill Lane.'
+      const accepted = { state: 'accepted', answer: instructions } as const
+      await seller.decideReturn({ orderId: order.id, number: 1 }, accepted)
+      await shows(buyer, { returns: [{ stage: 'accepted', instructions }] })
       await seller.decideReturn({ orderId: order.id, number: 1 }, { state: 'refunded' })
-      await shows(buyer, { address, refunded: usd(2 * price), returns: [{ state: 'refunded' }] })
+      const returns = [{ state: 'refunded', instructions }] as const
+      await shows(buyer, { address, refunded: usd(2 * price), returns })
       expect(await nord.unitsOf(item)).toBe(3)
       expect(await seller.rating()).toMatchObject({ itemsSold: 1 })
       const {

@@ -1,147 +1,34 @@
 /** The ways in which an order, a claim and a refund end: the real commands, and the mails that follow. */
 import { describe, expect, it } from 'vitest'
-import { NEVER_CAME, postageChoice } from '../../../common/orders/never-came.ts'
-import {
-  buyer,
-  line,
-  putUp,
-  resetWith,
-  run,
-  seller,
-  tables,
-} from '../../../db-products/calls.fixture.ts'
-import type { ItemReference } from '../../../db-products/fields.ts'
+import { run, tables } from '../../../db-products/calls.fixture.ts'
 import { orderBooks } from '../../../db-products/ledger/tables.ts'
-import { orderMessage, withOwed } from '../../../db-products/orders/messages.ts'
-import { orderAt } from '../../../db-products/orders/rows.ts'
 import { sellerOrders } from '../../../db-products/orders/tables.ts'
-import { salesOfPurchaseSql } from '../../../db-products/sales/restock.ts'
-import { sales } from '../../../db-products/sales/tables.ts'
-import { letterOf } from '../../../integrations/mail/testing/letters.ts'
-import { mails } from '../../../replication/mail/rows.ts'
-import { groupVersionTable } from '../../../replication/state-machine/state-tables.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { type BuyersRequest, leftOf, refundForRequest } from '../../../roles/api/order-money.ts'
-import { orderBody } from '../../../roles/server/order-bodies.ts'
+import {
+  inVersion,
+  sell,
+  shown,
+  type Step,
+  deciders,
+  mugs,
+  ship,
+  cancel,
+  withdraw,
+  ask,
+  miss,
+  change,
+  appeal,
+  answer,
+  pays,
+  keepsShipping,
+  operatorRefunds,
+  fails,
+  bounce,
+  play,
+  endingOf,
+} from './endings.ts'
 
-let item: ItemReference
-
-const inVersion = (version: number) => tables.put(groupVersionTable, { one: true, version })
-
-/** A trader sells two mugs at 7.50. The shipping is 4.90 for the first, and 3.00 for the second. */
-async function sell({ version = stateVersion as number, isAtPickup = false } = {}): Promise<void> {
-  resetWith((sql) => (sql === salesOfPurchaseSql ? tables.all(sales) : []))
-  inVersion(version)
-  const legal = { name: 'Mugs Ltd', addressLines: ['1 Kiln Lane'], taxId: '', taxPpm: 0 }
-  await run({ type: 'setLegalDetails', sellerId: seller, legal: { ...legal, isTrader: true } })
-  item = await putUp({ name: 'Mug', price: 750 })
-  const zones = [{ countries: ['US'], first: 490, further: 300 }]
-  const pickup = [{ where: '', address: 'Mill Lane' }]
-  await run({ type: 'setShipping', sellerId: seller, zones, pickup })
-  const postage = [{ sender: String(seller), amount: 790 }]
-  const atPickup = { isOnlyWay: true, unitsPerBuyer: 9, unitsPerItem: 9 } as const
-  const way = isAtPickup ? { pickup: [1], atPickup } : { pickup: [] }
-  const delivery = { addressId: 'a', country: 'US', postage, ...way }
-  const purchase = { purchaseId: 'p', buyerId: buyer, currency: 'USD', delivery }
-  await run({ type: 'reserve', ...purchase, lines: [line(item, 2, 750)] })
-  const terms = { commissionPpm: 0, holdMs: 0 }
-  await run({ type: 'confirm', purchaseId: 'p', makesOrders: true, terms })
-}
-
-const message = () =>
-  orderMessage(
-    { ...withOwed(tables.all(sellerOrders)[0] ?? expect.unreachable()), parts: [] },
-    'USD',
-  )
-const shown = () => orderBody(message(), undefined)
-
-type Step = () => Promise<{ readonly ok: boolean }>
-
-const deciders = { seller: { orderId: 1, sellerId: seller }, operator: { orderId: 1 } }
-type Decider = keyof typeof deciders
-const own = { orderId: 1, buyerId: buyer }
-const mugs = (quantity: number) => (quantity > 0 ? [{ itemId: item, quantity }] : [])
-
-const ship =
-  (units = 2): Step =>
-  () =>
-    run({
-      type: 'shipOrder',
-      ...deciders.seller,
-      lines: mugs(units),
-      carrier: '',
-      trackingNumber: '',
-    })
-const cancel =
-  (units: number): Step =>
-  () =>
-    run({ type: 'cancelOrder', ...own, lines: mugs(units), reason: '' })
-const withdraw =
-  (units: number): Step =>
-  () =>
-    run({ type: 'withdrawFromOrder', ...own, lines: mugs(units) })
-const ask =
-  (units = 2, reason = 'It is chipped.'): Step =>
-  () =>
-    run({ type: 'requestReturn', ...own, lines: mugs(units), reason })
-const miss = (units = 2): Step => ask(units, NEVER_CAME)
-const change =
-  (stage: 'appealed' | 'withdrawn'): Step =>
-  () =>
-    run({ type: 'changeReturn', ...own, number: 1, stage, words: '' })
-const appeal = change('appealed')
-
-/** About the latest return. */
-function answer(
-  by: Decider,
-  stage: 'accepted' | 'refunded' | 'declined',
-  { amount = 0, withPostage }: { readonly amount?: number; readonly withPostage?: boolean } = {},
-): Step {
-  const words = stage === 'accepted' ? 'Send it to Mill Lane.' : ''
-  const fields = { stage, words, amount, restock: false, ...postageChoice(withPostage) }
-  return () =>
-    run({ type: 'answerReturn', ...deciders[by], number: shown().returns.length, ...fields })
-}
-
-const pays = (by: Decider, amount = 0): Step => answer(by, 'refunded', { amount })
-const keepsShipping = answer('seller', 'refunded', { withPostage: false })
-
-const operatorRefunds =
-  ({ shipped = 0, open = 0, amount = 0 }): Step =>
-  () => {
-    const parts = { shipped: mugs(shipped), open: mugs(open), amount, postage: 0 }
-    return run({ type: 'refundOrder', ...deciders.operator, ...parts, restock: false, remark: '' })
-  }
-
-const fails: Step = async () => {
-  const refundId = (await orderAt(1, tables)).refunds[0]?.id ?? ''
-  return await run({ type: 'closeOrderRefund', refundId, orderId: 1, failure: 'It is disputed.' })
-}
-
-const bounce =
-  (outcome: 'bounced' | 'repeated'): Step =>
-  () =>
-    run({ type: 'noteBounce', orderId: 1, bounceId: 're_1', outcome, amount: 400, text: '' })
-
-async function play(...steps: readonly Step[]): Promise<void> {
-  for (const step of steps) expect(await step()).toMatchObject({ ok: true })
-}
-
-/** Plays the steps. Returns the refund that the last one decides, and all that it mails. */
-async function endingOf(steps: readonly Step[]) {
-  await play(...steps.slice(0, -1))
-  for (const { id } of tables.all(mails)) tables.remove(mails, { id })
-  const left = leftOf(shown())
-  await play(...steps.slice(-1))
-  const told = { buyer: '', seller: '' }
-  for (const { role, cause } of tables.all(mails)) {
-    const mail = { ...cause, role, number: cause.number ?? 0, lines: [...(cause.lines ?? [])] }
-    told[role] += (await letterOf(mail, { order: message() })).text
-  }
-  return { refund: left - leftOf(shown()), ...told }
-}
-
-/** A role without a pattern gets no mail from the order. */
 type Ending = { steps: Step[]; refund: number; buyer?: RegExp; seller?: RegExp; isAtPickup?: true }
 
 const endings: Record<string, Ending> = {
@@ -323,6 +210,38 @@ describe('a claim for an order that never came [J25]', () => {
     await play(ship(), miss(), () => run({ type: 'refundOrder', ...deciders.seller, ...parts }))
     await play(appeal, answer('operator', 'declined'))
     expect(await appeal()).toMatchObject({ code: 'NOT_RETURNABLE' })
+  })
+
+  it('no longer asks for the shipping once a parcel has turned up', async () => {
+    await sell()
+    await play(ship(), miss(1), miss(1), change('withdrawn'))
+    expect(await endingOf([pays('seller')])).toMatchObject({ refund: 750 })
+  })
+
+  it('does not count a unit twice that is claimed again after a part was paid', async () => {
+    await sell()
+    await play(ship(), miss(1), pays('seller', 100), miss(1))
+    expect(shown().returns[1]).not.toHaveProperty('postage')
+  })
+
+  it('asks for the shipping once, however many claims there are', async () => {
+    await sell()
+    await play(ship(), miss(1), miss(1), keepsShipping)
+    expect(shown().returns.map(({ postage }) => postage?.amount)).toEqual([undefined, 790])
+  })
+
+  it('can be appealed for the shipping once the rest is cancelled', async () => {
+    await sell()
+    await play(ship(1), miss(1), pays('seller'), cancel(1), appeal)
+    expect(await endingOf([pays('operator')])).toMatchObject({ refund: 490 })
+  })
+
+  it('ends if the shipping of its appeal is refunded at the order', async () => {
+    await sell()
+    const parts = { shipped: [], open: [], postage: 790, amount: 0, restock: false, remark: '' }
+    await play(ship(), miss(), keepsShipping, appeal)
+    await play(() => run({ type: 'refundOrder', ...deciders.seller, ...parts }))
+    expect(shown().returns).toMatchObject([{ state: 'refunded', mayAppeal: false }])
   })
 
   it('is decided and mailed as in 0.5.0 until the group is upgraded', async () => {
