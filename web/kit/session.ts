@@ -41,6 +41,8 @@ export class Session {
   readonly role: 'buyer' | 'seller'
   readonly client: AccountClient<AccountBody>
   readonly #store
+  /** Tells the other windows why the session has ended. */
+  readonly #expiry
   readonly #onPaused: (() => void) | undefined
   #created: string | undefined
   #loggedOutToken: string | undefined
@@ -53,8 +55,13 @@ export class Session {
     this.role = role
     this.client = client
     this.#store = stored<Holder>(role)
+    this.#expiry = stored<boolean>(`${role} expired`)
     this.#use(this.#store.read())
-    this.#store.watch(() => this.#use(this.#store.read()))
+    this.#store.watch(() => {
+      const holder = this.#store.read()
+      this.hasExpired.value = holder === undefined && this.#expiry.read() === true
+      this.#use(holder)
+    })
   }
 
   async logIn(request: AccountRequest, { isNew, stayLoggedIn }: LoginOptions): Promise<void> {
@@ -157,6 +164,7 @@ export class Session {
   }
 
   #keep(holder: Holder | undefined): void {
+    this.#expiry.write(this.hasExpired.value)
     this.#store.write(holder)
     this.#use(holder)
   }

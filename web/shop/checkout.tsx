@@ -105,11 +105,11 @@ function Payment({ seen, delivering }: PaymentProps) {
     run(async () => {
       const shown = pressed.current ?? seen
       pressed.current = undefined
-      keep({ isSent: true })
       const id = await buy(shown, { card, hosted: undefined, pickup: 'at pickup' as const }[way], {
         inAdditionTo: wantedAgain.value,
         forSellers: readForShops(shown, text),
       })
+      keep({ purchaseId: id })
       justBegun.value = id
       route(`/purchases/${id}`, true)
     })

@@ -5,8 +5,9 @@
  */
 import type { Card } from '../../common/card.ts'
 import type { Address } from '../../common/orders/address.ts'
+import { isOpen } from '../../common/purchase-states.ts'
 import { stored } from '../kit/settings.ts'
-import { cart, session } from './buyer.ts'
+import { buyer, cart, session } from './buyer.ts'
 
 /** The address form. `replaces`: the id of the address that is being edited. */
 export type Draft = {
@@ -19,8 +20,8 @@ type Entries = {
   readonly fields?: Readonly<Record<string, string | undefined>>
   /** Only in memory, never in the browser's storage. */
   readonly card?: Card | undefined
-  /** The buyer has pressed the button that pays. */
-  readonly isSent?: boolean
+  /** They were sent with this purchase, which may still fail. */
+  readonly purchaseId?: string | undefined
 }
 
 type Kept = Entries & { readonly buyerId?: number | undefined }
@@ -50,10 +51,17 @@ session.holder.subscribe((holder) => {
   wasLoggedIn = holder !== undefined
 })
 
-// A purchase can fail long after the button was pressed. It empties the cart only if it succeeds.
-// The notes then belong to that order. An email address that was removed stays removed.
+/** Notes belong to the order that has got them. An email address that was removed stays removed. */
+async function dropIfBought(purchaseId: string): Promise<void> {
+  const { state } = await buyer.getPurchase(purchaseId)
+  const now = entries()
+  if (isOpen(state) || now.purchaseId !== purchaseId) return
+  const spent = state === 'completed' && { fields: { email: now.fields?.email }, card: undefined }
+  keep({ ...spent, purchaseId: undefined })
+}
+
+// The cart is loaded when a purchase ends, and before each checkout.
 cart.subscribe((now) => {
-  const { isSent, fields } = entries()
-  if (!isSent || now?.lines.length !== 0) return
-  keep({ fields: { email: fields?.email }, card: undefined, isSent: false })
+  const { purchaseId } = entries()
+  if (now && purchaseId) dropIfBought(purchaseId).catch(() => undefined)
 })

@@ -73,6 +73,14 @@ export function formTests(visit: () => Visit): void {
     expect(await typed()).toEqual(wanted)
     const storage = 'JSON.stringify([{ ...sessionStorage }, { ...localStorage }])'
     expect(await page.evaluate(storage)).not.toContain('5555 4444')
+    // Nor does a payment that is declined end them, even if she then begins her cart anew.
+    await page.getByLabel('Test card').selectOption('4000 0000 0000 9995')
+    await press(page, /^Pay/)
+    await see(page, 'You were not charged.')
+    await follow(page, 'Edit cart')
+    await press(page, /^Remove/)
+    await see(page, 'Your cart is empty')
+    await addAndCheckOut(page, item.id)
     await page.reload()
     await press(page, /^Pay/)
     await see(page, 'Order confirmed')
