@@ -26,7 +26,9 @@ export function withItemName(error: unknown, item: Named): unknown {
   if (!(error instanceof AppError) || error.code !== 'OUT_OF_STOCK') return error
   const { available = 0, inCart = 0 } = refusedUnits.safeParse(error.details).data ?? {}
   const already = available > 0 && inCart > 0 ? ` Your cart has ${inCart} already.` : ''
-  const message = shortageText(item, available) + already
+  // Anybody can try ids, and must not learn the name of a draft or of a hidden item.
+  const name = item.isRemoved ? 'This item' : item.name
+  const message = shortageText({ ...item, name }, available) + already
   return new AppError(error.code, { message, details: error.details, cause: error })
 }
 

@@ -328,7 +328,7 @@ describe('the prompt', needs(pseudoTerminal), () => {
       await terminal.see(question)
       terminal.type(`${text}\r`)
     }
-    await terminal.see(/To 李明, 1 Quay, Cork 007, Ireland.*Name on the card/s)
+    await terminal.see(/To 李明, 1 Quay, Cork, 007, Ireland.*Name on the card/s)
     terminal.type('\u0003')
     await terminal.see('2 in cart')
     expect(delivery).toMatchObject({ address: { name: '李明', postalCode: '007', country: 'IE' } })
