@@ -13,6 +13,8 @@ it.each([
   ["o'brien mueller", { collector: 'Zoë O’Brien-Müller' }, true],
   ['obrien', { collector: 'Zoë Oʼbrien' }, true],
   ['aase djuric', { collector: 'Åse Đurić' }, true],
+  ['jones', { collector: 'David Jones' }, true],
+  ['eriksson', { collector: 'Anna Eriksson' }, true],
   [',', { collector: 'Ada' }, false],
 ])('"%s" finds %j: %s [J23]', (search, fields, isFound) => {
   expect(isFoundBy(search, orderOf(fields))).toBe(isFound)

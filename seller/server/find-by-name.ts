@@ -18,14 +18,18 @@ const plain = (text: string): string =>
     .replace(/([aou])e/g, '$1')
     .replace(/(?<=a)a|(?<=d)j/g, '')
 
-/** Whether `search` is the order's pickup code, or each of its words is part of the name. */
-export function isFoundBy(search: string, { pickupCode, collector, address }: OrderBody): boolean {
-  if (pickupCode !== undefined && plain(search) === plain(pickupCode)) return true
-  const words = search
+/** Word by word, or `Anna Eriksson` would lose the first letter of her last name. */
+const plainWords = (text: string): string[] =>
+  text
     .split(/[\s,]+/)
     .map(plain)
     .filter(Boolean)
-  const name = plain(collector ?? address?.name ?? '')
+
+/** Whether `search` is the order's pickup code, or each of its words is part of the name. */
+export function isFoundBy(search: string, { pickupCode, collector, address }: OrderBody): boolean {
+  if (pickupCode !== undefined && plain(search) === plain(pickupCode)) return true
+  const words = plainWords(search)
+  const name = plainWords(collector ?? address?.name ?? '').join('')
   return words.length > 0 && words.every((word) => name.includes(word))
 }
 
