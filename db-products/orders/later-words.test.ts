@@ -10,7 +10,11 @@ async function stored(before: object, changes: object, version = 30) {
   return { ...order, later_words: await laterWordsOf(order, { get } as unknown as TableSession) }
 }
 
-const old = { cancel_request: { reason: 'I am Ada' }, returns: [{ answer: 'Dear Ada' }] }
+const old = {
+  shipments: [],
+  cancel_request: { reason: 'I am Ada' },
+  returns: [{ answer: 'Dear Ada' }],
+}
 
 it('lists only what is written from version 30 on, wherever it moves [A19]', async () => {
   const appeal = { returns: [{ answer: 'Dear Ada', appeal: 'It is broken' }] }
@@ -22,4 +26,13 @@ it('lists only what is written from version 30 on, wherever it moves [A19]', asy
   expect(laterTexts(cancelled)).toEqual(['It is broken'])
   const again = await stored(cancelled, { cancellation: { reason: 'Sold out' } })
   expect(laterTexts(again)).toEqual(['Sold out', 'It is broken'])
+})
+
+it('lists a corrected tracking number, unless only its carrier is new [A19]', async () => {
+  const shipped = { ...old, shipments: [{ trackingNumber: '9400' }] }
+  const corrected = async (trackingNumber: string) =>
+    laterTexts(
+      await stored(shipped, { shipments: [{ trackingNumber, former: shipped.shipments }] }),
+    )
+  expect([await corrected('9500'), await corrected('9400')]).toEqual([['9500'], []])
 })

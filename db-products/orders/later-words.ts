@@ -7,18 +7,29 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { type SellerOrderRow, sellerOrders } from './tables.ts'
 
-type WithWords = Pick<SellerOrderRow, 'cancellation' | 'cancel_request' | 'returns'> & {
+type WithWords = Pick<
+  SellerOrderRow,
+  'cancellation' | 'cancel_request' | 'returns' | 'shipments'
+> & {
   readonly later_words?: SellerOrderRow['later_words']
 }
 
 /** `place` is a name such as `cancellation`, or `0.answer` for the first return. */
 type Words = { readonly place: string; readonly text: string }
 
-function wordsOf({ cancellation, cancel_request: request, returns }: WithWords): Words[] {
+function wordsOf({
+  cancellation,
+  cancel_request: request,
+  returns,
+  shipments,
+}: WithWords): Words[] {
   const all = [
     { place: 'cancellation', text: cancellation?.reason },
     { place: 'request', text: request?.reason },
     { place: 'decided', text: request?.decided?.reason },
+    ...shipments.flatMap(({ trackingNumber: text, former }, at) =>
+      former?.every((one) => one.trackingNumber !== text) ? { place: `${at}.tracking`, text } : [],
+    ),
     ...returns.flatMap((one, at) =>
       (['answer', 'instructions', 'appeal', 'verdict'] as const).map((kind) => ({
         place: `${at}.${kind}`,

@@ -15,15 +15,16 @@ export async function* settlePortalOrder(
   if (others.length === 0) return
   const order = first?.order ?? null
   const { business = '', id } = idOfKey(order?.id ?? '')
+  const name = business ? `${id} of ${business}` : id
   const hasEnded = (state: string) => others.some(({ reservation }) => reservation?.state === state)
   if (order?.state === 'open' && hasEnded('confirmed')) {
     await orders.put({ business, id, deliver: true, context: newWrite() }, withDeadline())
-    yield `delivered the order ${order.id} again`
+    yield `delivered the order ${name} again`
   } else if (order?.state === 'open' && hasEnded('released')) {
     await orders.delete({ business, id, context: newWrite() }, withDeadline())
-    yield `cancelled the order ${order.id} again`
+    yield `cancelled the order ${name} again`
   }
   const groups = others.map((_, place) => place + 2)
   await orders.tellAgain({ purchaseId, orderId: order?.id ?? '', groups }, withDeadline())
-  yield `told all products groups how ${order ? `the order ${order.id} stands` : 'the order has ended'}`
+  yield `told all products groups how ${order ? `the order ${name} stands` : 'the order has ended'}`
 }

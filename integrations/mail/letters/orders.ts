@@ -58,7 +58,8 @@ export const isLate = ({ mail }: Occasion): boolean => mail.problem !== ''
 
 export async function orderMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
-  const isKnown = order.state !== 'open' || order.shipments.length > 0 || order.readyAt
+  const hasShipped = order.shipments.some(({ storeId }) => storeId === null)
+  const isKnown = order.state !== 'open' || hasShipped || order.readyAt
   if (isKnown && isLate(occasion)) return undefined
   const { id, lines, postage, total, boughtAt } = order
   const rows: Row[] = [

@@ -57,7 +57,8 @@ export function withoutWords(order: OrderBody, written: Written, { untilMs }: Hi
     ...order,
     shipments: shipments.map((one) => {
       const { former: _, ...fields } = one
-      return isEarlier(one.shippedAt) ? { ...fields, trackingNumber: null } : one
+      const trackingNumber = hide(one.trackingNumber) === HIDDEN_WORDS ? null : one.trackingNumber
+      return isEarlier(one.shippedAt) ? { ...fields, trackingNumber } : one
     }),
     ...(cancellation &&
       cancellation.by !== 'marketplace' && {

@@ -120,7 +120,7 @@ export function unprovenRules(cluster: () => TestCluster): void {
     expect(await codeOf(buyer.me())).toBe('UNAUTHENTICATED')
     const holder = await logIn(email, newPassword)
     expect(await idOf(holder)).toBe(id)
-    expect(await holder.email()).toEqual({ address: email, pending: null })
+    expect(await holder.email()).toEqual({ address: email, pending: null, hasOtherOrders: true })
     expect((await holder.listOrders()).items).toMatchObject([{ address: inUs }])
   })
 
