@@ -100,6 +100,12 @@ const goodsWords = {
   },
 }
 
+/** What to call the units of an item that count as `returned`. Those that never came were not. */
+export function returnedText({ returns }: Pick<OrderBody, 'returns'>, itemId: string): string {
+  const own = returns.filter((one) => one.state === 'refunded' && countOf(itemId, one.lines) > 0)
+  return own.length > 0 && own.every(neverCame) ? 'missing' : 'returned'
+}
+
 /** What becomes of the goods of a return that is refunded. Those of an accepted one may be back. */
 export function goodsText(claim: OrderReturn, reader: 'buyer' | 'seller'): string {
   const isExpected = claim.instructions !== undefined || claim.isWithdrawal

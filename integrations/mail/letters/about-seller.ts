@@ -26,9 +26,8 @@ async function aboutSeller(order: Order__Output, occasion: Occasion): Promise<Bl
   if (!order.withdrawals) {
     return isTrader === false ? [says(`Order ${order.id}: ${privateSellerText}`)] : []
   }
-  const identity = trader ? [trader.name, ...trader.addressLines].map(isolated) : ['']
-  // A mail to an unconfirmed address has room for only a few such texts.
-  const who = identity.includes('') ? ', whom your order page names' : `: ${identity.join(', ')}`
+  const identity = trader && [trader.name, ...trader.addressLines].map(isolated).join(', ')
+  const who = identity ? `: ${identity}` : ', whom your order page names'
   return [
     says(`Order ${order.id} is sold by a trader${who}.`),
     ...order.lines.flatMap(({ name, exemption: text }) => {

@@ -36,7 +36,6 @@ async function requestMail(occasion: Occasion): Promise<Content | undefined> {
 async function declinedMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
   const lines = linesFor(openOf(order), order.lines)
-  // A mail to an unconfirmed address cannot read `by`.
   if (order.cancellation?.state !== 'declined' || lines.length === 0) return undefined
   const seller = isolated(await occasion.sellerName(order, occasion.deadline))
   const why = order.cancellation?.reason ? ' Your order shows why.' : ''

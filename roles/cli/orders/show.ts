@@ -13,6 +13,7 @@ import {
   shipmentText,
   stageText,
   toPack,
+  returnedText,
 } from '../../api/order-progress.ts'
 import type { OrderBody, OrderUnits, PickupPlaceBody, ShippingTermsBody } from '../../api/orders.ts'
 import { withRight } from '../../api/withdrawal.ts'
@@ -117,7 +118,7 @@ export function describeOrder(
     ...(order.buyerEmail && { "buyer's email": order.buyerEmail }),
     ...(shippingMethod && { 'wished method': shippingMethod }),
     ...(order.note && { note: order.note }),
-    lines: order.lines.map((line) => lineText(line, decimals)),
+    lines: order.lines.map((line) => lineText(order, line, decimals)),
     shipping: formatMoney(order.postage, decimals),
     total: formatMoney(order.total, decimals),
     ...(order.atPickup && {
@@ -182,13 +183,17 @@ function returnLines(order: OrderBody, claim: OrderReturn, decimals: number | un
   ]
 }
 
-function lineText(line: OrderBody['lines'][number], decimals: number | undefined): string {
+function lineText(
+  order: OrderBody,
+  line: OrderBody['lines'][number],
+  decimals: number | undefined,
+): string {
   const { quantity, itemId, name, sku, price, cancelled, returned, refundable } = line
   const isReduced = refundable.amount < price.amount * (quantity - cancelled - returned)
   return [
     `${quantity} × ${itemId} ${name}${sku ? ` (${sku})` : ''} at ${formatMoney(price, decimals)}`,
     ...(cancelled > 0 ? [`${cancelled} cancelled`] : []),
-    ...(returned > 0 ? [`${returned} returned`] : []),
+    ...(returned > 0 ? [`${returned} ${returnedText(order, itemId)}`] : []),
     ...(isReduced ? [`${formatMoney(refundable, decimals)} still refundable`] : []),
   ].join(', ')
 }

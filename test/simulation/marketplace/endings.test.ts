@@ -4,6 +4,7 @@ import { run, tables } from '../../../db-products/calls.fixture.ts'
 import { orderBooks } from '../../../db-products/ledger/tables.ts'
 import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
+import { returnedText } from '../../../roles/api/order-progress.ts'
 import { type BuyersRequest, leftOf, refundForRequest } from '../../../roles/api/order-money.ts'
 import {
   inVersion,
@@ -210,6 +211,15 @@ describe('a claim for an order that never came [J25]', () => {
     await play(ship(), miss(), () => run({ type: 'refundOrder', ...deciders.seller, ...parts }))
     await play(appeal, answer('operator', 'declined'))
     expect(await appeal()).toMatchObject({ code: 'NOT_RETURNABLE' })
+  })
+
+  it('does not call its units returned', async () => {
+    await sell()
+    await play(ship(), miss(1), pays('seller'))
+    const word = () => returnedText(shown(), shown().lines[0]?.itemId ?? '')
+    expect(word()).toBe('missing')
+    await play(ask(1), pays('seller'))
+    expect(word()).toBe('returned')
   })
 
   it('no longer asks for the shipping once a parcel has turned up', async () => {

@@ -7,6 +7,7 @@ import {
   stageText,
   toPack,
   wordsAbout,
+  returnedText,
 } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Badge, Button } from '../../kit/components.tsx'
@@ -121,6 +122,11 @@ function Whereabouts({ order, line, isPacked }: LineProps) {
   const { itemId, quantity, open } = line
   const left = order.shipments.flatMap((one) => (one.isUncollected ? one.lines : []))
   const isLeft = countOf(itemId, left) === line.shipped
+  const words = {
+    shipped: isLeft ? 'not collected' : 'shipped',
+    cancelled: 'cancelled',
+    returned: returnedText(order, itemId),
+  }
   const ends = (['shipped', 'cancelled', 'returned'] as const).filter(
     // The badge of the order says it for whole lines.
     (end) => line[end] > 0 && !(end === order.state && line[end] === quantity),
@@ -129,7 +135,7 @@ function Whereabouts({ order, line, isPacked }: LineProps) {
     <>
       {ends.map((end) => (
         <Badge key={end}>
-          {line[end]} of {quantity} {end === 'shipped' && isLeft ? 'not collected' : end}
+          {line[end]} of {quantity} {words[end]}
         </Badge>
       ))}
       {order.parts.map((part) => {
