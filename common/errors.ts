@@ -72,7 +72,7 @@ export const errorTable = {
   ACCOUNT_RESTRICTED: row('permissionDenied', 403, 'This account cannot trade now'),
   LINK_INVALID: row('failedPrecondition', 410, 'This link has expired, or was used already'),
   WRONG_CODE: row('permissionDenied', 403, 'This is not the code that we have sent'),
-  CODE_EXPIRED: row('failedPrecondition', 410, 'This code works no more; ask for a new one'),
+  CODE_EXPIRED: row('failedPrecondition', 410, 'This code has expired, or was used already'),
   CARD_DIGITS_REQUIRED: row(
     'permissionDenied',
     403,

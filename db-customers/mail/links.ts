@@ -8,7 +8,7 @@ import { noticesSinceVersion, writeMail } from '../../replication/mail/rows.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { provenAccount } from '../accounts/passwords.ts'
-import { type AccountRow, accounts } from '../accounts/tables.ts'
+import { type AccountRow, accounts, lastLogins } from '../accounts/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailRecentPurchases } from './catch-up.ts'
@@ -128,10 +128,12 @@ async function confirmEmail(
   if (signUp) tables.remove(signUps, signUp)
   const [before, after] = [email.address, email.pending]
   tables.put(emails, { ...email, address: after, pending: null, revision: email.revision + 1 })
+  const isRecent = await isGroupAt(codesSinceVersion, tables)
+  // Her next code should lead into the account that she has just given the address to.
+  if (isRecent && isHolder) tables.put(lastLogins, { buyer_id: account.id, at_ms: groupTimeMs })
   if (!(await isGroupAt(noticesSinceVersion, tables))) return succeed({})
   const isFirst = before === null && (await formerEmailsOf(account, tables)).length === 0
   // An old log entry repeats the mails of a sign-up if another address is confirmed.
-  const isRecent = await isGroupAt(codesSinceVersion, tables)
   const hasHadMails = isRecent ? signUp !== undefined : signUp?.address === after
   if (isFirst && !hasHadMails && account.role === 'buyer')
     await mailRecentPurchases(account.id, tables, groupTimeMs)

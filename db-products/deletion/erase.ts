@@ -7,11 +7,12 @@ import { z } from 'zod'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type Addressee, mailsOfAccount } from '../../replication/mail/rows.ts'
 import { lastNumber } from '../../replication/state-machine/counters.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { changeSome } from '../../replication/state-machine/steps.ts'
 import { erasePayee } from '../ledger/payees.ts'
 import { ERASED, erasedPlace, withoutWords } from '../orders/erased.ts'
 import { orderAt } from '../orders/rows.ts'
-import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
+import { endingsSinceVersion, type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { reservations } from '../reservations/tables.ts'
 import { shipping } from '../sellers/tables.ts'
 import { Step } from '../step.ts'
@@ -50,10 +51,11 @@ export async function eraseWords(
   const { rows } = await tables.select(ordersSql(`${account.role}_id`), values)
   const found = rows as Pick<SellerOrderRow, 'id' | 'placed_at_ms'>[]
   const step = await Step.begin(tables)
+  const keepsKinds = await isGroupAt(endingsSinceVersion, tables)
   let reached = `o${placedAtMs}-${id}`
   for await (const key of step.through(sellerOrders, found)) {
     const order = await orderAt(key.id, step)
-    const wordless = withoutWords(order, account.role)
+    const wordless = withoutWords(order, account.role, { keepsKinds })
     if (!isDeepStrictEqual(wordless, order)) tables.put(sellerOrders, wordless)
     reached = `o${key.placed_at_ms}-${key.id}`
   }

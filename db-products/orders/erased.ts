@@ -1,5 +1,6 @@
 /** What an order or a place of pickup looks like without the words of a deleted account. */
 import type { AccountRole } from '../../common/office/standing.ts'
+import { NEVER_CAME, neverCame } from '../../common/orders/never-came.ts'
 import type { PickupPlace } from '../sellers/tables.ts'
 import type { SellerOrderRow } from './tables.ts'
 
@@ -19,8 +20,15 @@ type Worded = Pick<
 > &
   Partial<Pick<SellerOrderRow, 'remarks' | 'repayments'>>
 
-/** The words of both sides go, because each may name the other. */
-export function withoutWords<Order extends Worded>(order: Order, deleted: AccountRole): Order {
+/**
+ * The words of both sides go, because each may name the other. With `keepsKinds`, a claim for units
+ * that never came does not turn into a return.
+ */
+export function withoutWords<Order extends Worded>(
+  order: Order,
+  deleted: AccountRole,
+  { keepsKinds = false } = {},
+): Order {
   const { cancel_request: request, cancellation, returns, sharing, pickup, shipments } = order
   const isOurs = cancellation?.by === 'marketplace'
   const wordless = {
@@ -38,7 +46,7 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
         : cancellation,
     returns: returns.map((one) => ({
       ...one,
-      reason: erasedText(one.reason),
+      reason: keepsKinds && neverCame(one) ? `${NEVER_CAME} ${ERASED}` : erasedText(one.reason),
       answer: erasedText(one.answer),
       ...(one.instructions && { instructions: ERASED }),
       ...(one.appeal && { appeal: ERASED }),

@@ -35,6 +35,7 @@ function codePage(code: string, market: string, colour: string): Page {
     heading: `Your code is ${code}`,
     blocks: [
       says(`Enter it on the page of ${market} that has asked for it.`),
+      says('It logs you in, or confirms a change of your account, such as deleting it.'),
       says(
         `It works once, and expires within ${CODE_LASTS_MS / 60_000} minutes. Never tell it to anybody.`,
       ),

@@ -102,7 +102,7 @@ describe('the refusals', () => {
     [
       'db-customers',
       [customersCalls],
-      ['PAYMENT_DECLINED', 'PURCHASE_REFUSED', 'PURCHASE_CANCELLED'],
+      ['PAYMENT_DECLINED', 'PURCHASE_REFUSED', 'PURCHASE_CANCELLED', 'PURCHASE_EXPIRED'],
     ],
     // The shape of a price gives the first, and the search index gets the second from the feed.
     // The portals' side of an order in several groups gives the third.

@@ -41,6 +41,11 @@ export function refusalsOf({ rpc, isKeyed, request }: CalledRpc): readonly Error
   if ('isCostly' in call) codes.push('OVERLOADED')
   if (rpc === 'setDelivery' && !('addressId' in request))
     codes.splice(codes.indexOf('ADDRESS_NOT_FOUND'), 1)
+  // These are about a password, and a code or a session has taken its place.
+  const { checkedHash, isHolder } = request as { checkedHash?: string; isHolder?: boolean }
+  if (rpc === 'createSession' && checkedHash === '')
+    codes.splice(codes.indexOf('BAD_CREDENTIALS'), 1)
+  if (rpc === 'confirmEmail' && isHolder) codes.splice(codes.indexOf('WRONG_PASSWORD'), 1)
   return codes.filter((code) => code !== outOfReach[rpc])
 }
 

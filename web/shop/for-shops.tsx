@@ -4,6 +4,7 @@ import type { CartSellerBody } from '../../buyer/api/delivery-bodies.ts'
 import type { ForSellers } from '../../buyer/api/purchases.ts'
 import { recipientLimits } from '../../common/orders/address.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
+import { readableEmail } from '../kit/account/readable-email.ts'
 import { emailInput, Field, Notice } from '../kit/components.tsx'
 import { useLoad } from '../kit/loading.tsx'
 import { fieldProblem, isolated } from '../kit/words.ts'
@@ -22,7 +23,7 @@ type Props = {
 export function useOwnEmail(): string | undefined {
   const { value, error } = useLoad('', () => session.call(() => buyer.email()))
   if (value === undefined) return error === undefined ? undefined : ''
-  return value.address ?? value.pending ?? ''
+  return readableEmail(value.address ?? value.pending ?? '')
 }
 
 /** Other marketplaces get only the address. */

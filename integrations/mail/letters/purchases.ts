@@ -206,6 +206,9 @@ function repaidText(total: string, refund: Refund__Output, purchase: Purchase__O
     : `We have refunded ${total} to ${cardOf(purchase)}.`
 }
 
+/** Agora's own words for the refund of a claim, or of what the buyer has cancelled. */
+const usualReason = /^The (\w+ has accepted a return|buyer has cancelled this order)\.$/
+
 export async function refundMail(occasion: Occasion): Promise<Content | undefined> {
   const { groups, mail, deadline } = occasion
   const wanted = { context: {}, refundId: mail.about }
@@ -225,6 +228,8 @@ export async function refundMail(occasion: Occasion): Promise<Content | undefine
   const recorded = orders
     .flatMap(({ repayments }) => repayments)
     .findLast(({ outcome, amount }) => outcome === 'recorded' && amount === money.amount)
+  // The mail about the claim or the cancellation has said why, and what becomes of the goods.
+  const isExplained = usualReason.test(refund.reason)
   const rows: Row[] = [
     ...linesFor(refund.lines, purchase.lines).map((line) => pricedRow(line, occasion)),
     ...postageRows({ ...money, amount: sumOfPostage(refund.postage) }, occasion),
@@ -240,8 +245,7 @@ export async function refundMail(occasion: Occasion): Promise<Content | undefine
     blocks: [
       says(repaidText(total, refund, purchase)),
       { kind: 'rows', rows },
-      ...quotes('Reason', refund.reason),
-      ...(refund.kind === 'return' ? [says('Send items back only if you were asked to.')] : []),
+      ...quotes('Reason', isExplained ? '' : refund.reason),
       ...quotes('Payment reference', (refund.decision?.isPaidElsewhere && recorded?.text) || ''),
     ],
     link: { label: 'View your order', path: purchasePath(purchase.id) },

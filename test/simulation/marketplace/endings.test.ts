@@ -4,6 +4,8 @@ import { run, tables } from '../../../db-products/calls.fixture.ts'
 import { orderBooks } from '../../../db-products/ledger/tables.ts'
 import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
+import { withoutWords } from '../../../db-products/orders/erased.ts'
+import { orderAt } from '../../../db-products/orders/rows.ts'
 import { returnedText } from '../../../roles/api/order-progress.ts'
 import { type BuyersRequest, leftOf, refundForRequest } from '../../../roles/api/order-money.ts'
 import {
@@ -218,6 +220,8 @@ describe('a claim for an order that never came [J25]', () => {
     await play(ship(), miss(1), pays('seller'))
     const word = () => returnedText(shown(), shown().lines[0]?.itemId ?? '')
     expect(word()).toBe('missing')
+    const erased = withoutWords(await orderAt(1, tables), 'buyer', { keepsKinds: true })
+    expect(erased.returns).toMatchObject([{ reason: 'It never came. (erased)' }])
     await play(ask(1), pays('seller'))
     expect(word()).toBe('returned')
   })

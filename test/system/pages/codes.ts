@@ -62,6 +62,9 @@ export function codeTests(visit: () => Visit, mailbox: () => Mailbox): void {
     const later = await openShop('/orders')
     await enterWithCode(later, mailbox(), emailOf(username))
     await see(later, 'Are orders missing?')
+    await later.goto(page.url())
+    await see(later, 'Page not found')
+    await see(later, 'Are orders missing?')
   })
 
   it('an account without a password sets one with a code [A9]', async () => {

@@ -80,7 +80,7 @@ function AddressStep({
         required
         defaultValue={first}
         onInput={(event) => setEmail(event.currentTarget.value)}
-        hint="We will send you a code. You need no password, whether you are new here or not."
+        hint="We will send you a code. You need no password."
         problem={fieldProblem(error, 'email')}
       />
       {problem && <Notice tone="bad">{problem}</Notice>}

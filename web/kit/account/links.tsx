@@ -99,7 +99,10 @@ function Confirm({ session, link: { token, idempotencyKey } }: Props & { readonl
         <p>
           If you have entered this address for your account, log in to it. If not, close this page.
         </p>
-        <p class="muted">Use your username, or the address that the account has had until now.</p>
+        <p class="muted">
+          The new address does not log in yet. Use your username, or get a code at the address that
+          the account has had until now.
+        </p>
         {session.prompt.value === undefined && <LoginForm session={session} expectsKnown />}
       </>
     )

@@ -72,7 +72,7 @@ export function LoginsSection({ session }: Props) {
   return (
     <Section
       title="Devices"
-      note="If you do not recognise one, change your password."
+      note="If you do not recognise one, log it out. If you have a password, change it."
       action={
         list.value?.items.some(({ current }) => !current) && (
           <Button isBusy={isBusy} onClick={endOthers}>

@@ -4,6 +4,7 @@ import { useEffect } from 'preact/hooks'
 import type { EmailBody } from '../../../roles/api/account-bodies.ts'
 import { type Loading, useLoad } from '../loading.tsx'
 import type { Session } from '../session.ts'
+import { readableEmail } from './readable-email.ts'
 
 /** A counter that triggers a reload. */
 const changes = signal(0)
@@ -18,5 +19,15 @@ export function useEmail(session: Session): Loading<EmailBody> {
     addEventListener('focus', noteChange)
     return () => removeEventListener('focus', noteChange)
   }, [])
-  return useLoad(String(changes.value), () => session.call(() => session.client.email()))
+  return useLoad(String(changes.value), async () => {
+    const stored = await session.call(() => session.client.email())
+    const { address, pending, signedUpWith } = stored
+    const signUp = signedUpWith && { signedUpWith: readableEmail(signedUpWith) }
+    return {
+      ...stored,
+      address: readableEmail(address),
+      pending: readableEmail(pending),
+      ...signUp,
+    }
+  })
 }

@@ -16,8 +16,10 @@ import {
   cancelsByRequest,
   isDeclinedBySeller,
   isUnpaid,
+  returnedText,
 } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
+import { readableEmail } from '../../kit/account/readable-email.ts'
 import { Button } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -83,9 +85,11 @@ export function Order({
       <ul class="lines">
         {lines.map(({ itemId, name, quantity, shipped, cancelled, price }) => (
           <Line key={itemId} {...{ itemId, name, quantity }} amount={price.amount}>
-            {cancelled < quantity && !isUnpaid(order) && (
-              <Vote itemId={itemId} isEarly={shipped === 0 && !order.isUntracked} />
-            )}
+            {cancelled < quantity &&
+              !isUnpaid(order) &&
+              returnedText(order, itemId) !== 'missing' && (
+                <Vote itemId={itemId} isEarly={shipped === 0 && !order.isUntracked} />
+              )}
           </Line>
         ))}
       </ul>
@@ -222,7 +226,9 @@ function Destination({ order }: Props) {
         {destinationText(order)}
         {order.state === 'open' && order.pickup?.cancelsByRequest && <div>{byRequestText}</div>}
         {order.note && <div>Your note: “{isolated(order.note)}”</div>}
-        {order.buyerEmail && <div>The shop can reach you at {isolated(order.buyerEmail)}.</div>}
+        {order.buyerEmail && (
+          <div>The shop can reach you at {isolated(readableEmail(order.buyerEmail))}.</div>
+        )}
       </small>
     </li>
   )

@@ -136,8 +136,15 @@ function Outcome({ id, seemsPaid }: { readonly id: string; readonly seemsPaid: b
   )
   const { value, error } = loading
   const orders = useOrdersOf(value ? [value] : [])
-  if (hasCode(error, 'PURCHASE_NOT_FOUND') || hasCode(error, 'INVALID_ARGUMENT'))
-    return <NotFound />
+  if (hasCode(error, 'INVALID_ARGUMENT')) return <NotFound />
+  if (hasCode(error, 'PURCHASE_NOT_FOUND')) {
+    return (
+      <>
+        <OtherOrders session={session} />
+        <NotFound />
+      </>
+    )
+  }
   return (
     <div class="stack wide column">
       <Heading title={(value && headingOf(value, seemsPaid)) ?? 'Your order'} />

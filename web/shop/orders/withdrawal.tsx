@@ -2,6 +2,7 @@
 import { useRef, useState } from 'preact/hooks'
 import { exemptionIn, exemptionTexts } from '../../../common/orders/withdrawal.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
+import { readableEmail } from '../../kit/account/readable-email.ts'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Form, Notice } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
@@ -91,7 +92,7 @@ function WithdrawalDialog({ order, onChange, onClose }: Props & { readonly onClo
 function Sender({ order }: Pick<Props, 'order'>) {
   const email = useLoad('', () => session.call(() => buyer.email())).value
   const name = order.address?.name ?? order.collector ?? session.holder.value?.name
-  const to = email?.address
+  const to = readableEmail(email?.address)
   return (
     <p class="muted">
       {name && (

@@ -70,7 +70,7 @@ export async function stores(
   await seller('shipping reset')
 }
 
-export async function portals(portal: Run): Promise<void> {
+export async function portals({ agora }: Scene, portal: Run): Promise<void> {
   await portal('create-client', 'c', 'Corner')
   await portal('update-client', 'c', '--name', 'Market')
   await portal('client', 'c')
@@ -85,6 +85,9 @@ export async function portals(portal: Run): Promise<void> {
   await portal('delete-order', 'o2')
   await portal('delete-product', 'pen')
   await portal('delete-client', 'c')
+  await portal('create-client', 'k', 'Kiosk')
+  await agora('businesses clients')
+  await agora('businesses assign', 'acme', 'k')
 }
 
 export async function consortium(

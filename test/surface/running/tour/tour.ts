@@ -24,7 +24,7 @@ export async function tour(scene: Scene, neighbour: Scene): Promise<void> {
   await orders(scene, lamp)
   await stores(scene, lamp)
   const portal = shell.prompt('portal')
-  await portals(portal)
+  await portals(scene, portal)
   await ownOrders(scene, portal)
   await consortium(scene, neighbour)
   await paidAtPickup(scene)

@@ -12,7 +12,14 @@ const expiredSql = `SELECT count(*) AS count FROM state.sessions, state.group_ti
 
 const noAnswer = ['503 UNAVAILABLE', '504 DEADLINE_EXCEEDED']
 
-export const needNoGroup = ['listCategories', 'showMarketplace', 'showItemLimits', 'listOutages']
+/** Without a mail server, a request for a code is refused before any group is asked. */
+export const needNoGroup = [
+  'listCategories',
+  'showMarketplace',
+  'showItemLimits',
+  'listOutages',
+  'askForCode',
+]
 
 export function outageContract(market: () => Market): void {
   const customers = ['customers-0']

@@ -58,7 +58,7 @@ export function commandLineTests(setting: () => Setting): void {
     await seller.editItem(id, { name: 'Lampshade', price: usd(4_000) })
     const refused = buy()
     expect(refused.status).toBe(5)
-    expect(refused.stderr).toContain('has another name')
+    expect(refused.stderr).toContain('Lampshade had another name')
     expect(run('buyer cart').stderr).toContain('Brass lamp is now called Lampshade.')
     expect((await seller.getItem(id)).item.quantity).toBe(lamp.quantity)
     expect(run('buyer accept-prices').status).toBe(0)
