@@ -207,6 +207,7 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     await mailbox().waitFor(refused, 'Confirm')
     await see(page, 'The outbox is empty')
     const shop = await visit().windows.open(href)
+    await logIn(shop, (await buyer.me()).username)
     await press(shop, 'Confirm my address')
     await see(shop, 'Your address is confirmed.')
     expect(await buyer.email()).toMatchObject({ address: refused })
