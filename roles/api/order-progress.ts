@@ -102,7 +102,7 @@ const goodsWords = {
 
 /** What to call the units of an item that count as `returned`. Those that never came were not. */
 export function returnedText({ returns }: Pick<OrderBody, 'returns'>, itemId: string): string {
-  const own = returns.filter((one) => one.state === 'refunded' && countOf(itemId, one.lines) > 0)
+  const own = returns.filter((one) => one.stage !== 'withdrawn' && countOf(itemId, one.lines) > 0)
   return own.length > 0 && own.every(neverCame) ? 'missing' : 'returned'
 }
 

@@ -201,6 +201,7 @@ describe('a claim for an order that never came [J25]', () => {
     expect(shown().returns).toMatchObject([{ mayAppeal: true, postage: { amount: 790 } }])
     expect(tables.all(orderBooks)).toMatchObject([{ held: null }])
     await play(appeal)
+    expect(returnedText(shown(), shown().lines[0]?.itemId ?? '')).toBe('missing')
     expect(tables.all(orderBooks)).toMatchObject([{ held: [] }])
     expect(await keepsShipping()).toMatchObject({ code: 'NOT_RETURNABLE' })
     await play(pays('seller'))

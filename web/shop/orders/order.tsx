@@ -85,11 +85,9 @@ export function Order({
       <ul class="lines">
         {lines.map(({ itemId, name, quantity, shipped, cancelled, price }) => (
           <Line key={itemId} {...{ itemId, name, quantity }} amount={price.amount}>
-            {cancelled < quantity &&
-              !isUnpaid(order) &&
-              returnedText(order, itemId) !== 'missing' && (
-                <Vote itemId={itemId} isEarly={shipped === 0 && !order.isUntracked} />
-              )}
+            {cancelled < quantity && !isUnpaid(order) && !isLost(order, itemId) && (
+              <Vote itemId={itemId} isEarly={shipped === 0 && !order.isUntracked} />
+            )}
           </Line>
         ))}
       </ul>
@@ -241,4 +239,10 @@ function destinationText({ delivery, pickup, address, state }: OrderBody): strin
   if (address) return `To ${inOneLine(addressLines(address))}`
   if (delivery === 'shipping') return 'The address is deleted, or hidden since a password reset.'
   return `You have given no address${state === 'open' ? ', so the seller may cancel it' : ''}.`
+}
+
+/** Nobody can rate what never came. */
+function isLost(order: OrderBody, itemId: string): boolean {
+  const { shipped = 0, returned = 0 } = order.lines.find((line) => line.itemId === itemId) ?? {}
+  return returned > 0 && returned === shipped && returnedText(order, itemId) === 'missing'
 }
