@@ -153,7 +153,7 @@ describe('the cart', () => {
     [{ available: 0, inCart: 0 }, {}, 'Red shoe has sold out.'],
     [{ available: 2, inCart: 0 }, {}, 'Red shoe: only 2 left.'],
     [{ available: 2, inCart: 2 }, {}, 'Red shoe: only 2 left. Your cart has 2 already.'],
-    [{ available: 0, inCart: 0 }, { isRemoved: true }, 'Red shoe is no longer for sale.'],
+    [{ available: 0, inCart: 0 }, { isRemoved: true }, 'This item is no longer for sale.'],
   ])('names the item when it refuses to add it: %j %j', async (details, state, detail) => {
     const addToCart = () =>
       Promise.reject(new AppError('OUT_OF_STOCK', { message: 'Item 3-1: only 0 left', details }))
