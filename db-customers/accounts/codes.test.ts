@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { CODE_LASTS_MS } from '../../common/email-codes.ts'
+import { noteRestoreTime } from '../purchases/lineage.ts'
 import { World } from '../world.fixture.ts'
 
 const from = (address: string) => ({ address, limit: 0, windowSeconds: 300 })
@@ -15,6 +16,17 @@ it('a code expires [A21]', async () => {
   expect(await tried('a')).toBe('ok')
   world.pass(1)
   expect(await tried('b')).toBe('CODE_EXPIRED')
+})
+
+it('a restore ends the codes that were sent before it, and no later one [A21]', async () => {
+  const world = new World()
+  const ask = () => world.must<{ expiresAtMs: number }>(asking('10.0.0.1'))
+  const tried = (codeId: string, { expiresAtMs }: { expiresAtMs: number }) =>
+    world.codeOf({ type: 'tryCode', codeId, expiresAtMs, isRight: true })
+  const earlier = await ask()
+  world.pass(60)
+  await noteRestoreTime({ atMs: world.nowMs, isCopy: true } as never, world.tables)
+  expect([await tried('a', earlier), await tried('b', await ask())]).toEqual(['CODE_EXPIRED', 'ok'])
 })
 
 it("one stranger cannot use up a mailbox's codes, and many send it at most 20 a day [A12]", async () => {

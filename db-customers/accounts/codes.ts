@@ -14,6 +14,7 @@ import * as field from '../fields.ts'
 import { limitsOfClient, tooMany } from '../mail/links.ts'
 import { emailKey, limitsOfCodes, takeAttempt } from '../mail/rows.ts'
 import { emails } from '../mail/tables.ts'
+import { restoredAt } from '../purchases/lineage.ts'
 import { createAccount } from './calls.ts'
 import { accountReply } from './messages.ts'
 import { type AccountView, accountView } from './outcomes.ts'
@@ -67,7 +68,12 @@ async function tryCode(
 ): Promise<Outcome<{ readonly triesLeft: number }>> {
   const key = { kind: 'code_tried', address: codeId, role: '', username_key: '' } as const
   const before = (await tables.get(attempts, key))?.count ?? 0
-  if (groupTimeMs >= expiresAtMs || before >= CODE_TRIES_MAX) return refuse('CODE_EXPIRED')
+  // A restore forgets the tries since its backup, so it ends the codes that were sent before it.
+  const restoredAtMs = await restoredAt(tables)
+  const isFromBefore = expiresAtMs - CODE_LASTS_MS < restoredAtMs && restoredAtMs <= groupTimeMs
+  if (groupTimeMs >= expiresAtMs || isFromBefore || before >= CODE_TRIES_MAX) {
+    return refuse('CODE_EXPIRED')
+  }
   const count = isRight ? CODE_TRIES_MAX : before + 1
   tables.put(attempts, { ...key, count, window_ends_at_ms: expiresAtMs })
   return succeed({ triesLeft: CODE_TRIES_MAX - count })

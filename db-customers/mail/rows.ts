@@ -62,9 +62,10 @@ export type Limit = {
 }
 
 /**
- * In 0.5.0, strangers could sign up with any spelling of a mailbox. So the resets of such accounts count apart,
- * and cannot use up those of an account that is confirmed or has orders. The links of sign-ups count
- * apart too: `setEmail` refuses at its limit, which would tell who has just signed up.
+ * In 0.5.0, strangers could sign up with any spelling of a mailbox. So the resets of such accounts
+ * count apart, and cannot use up those of an account that is confirmed or has orders. The links of
+ * sign-ups count apart too: `setEmail` refuses at its limit, which would tell who has just signed
+ * up.
  */
 type Counted =
   | LinkKind

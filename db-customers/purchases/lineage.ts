@@ -21,6 +21,10 @@ export async function noteRestoreTime(
   tables.put(counters, { name: restoreCounter, value })
 }
 
+/** 0: the group has never been restored. */
+export const restoredAt = (tables: TableSession): Promise<number> =>
+  lastNumber(restoreCounter, tables)
+
 const firstOf = (role: string): string =>
   `(SELECT created_at_ms FROM state.accounts WHERE role = '${role}' ORDER BY id LIMIT 1)`
 const counter = (name: string): string =>
