@@ -14,7 +14,7 @@ import type { Application, Command } from './application.ts'
  * The version of everything that the replicas of a group have in common: tables, rows and commands.
  * Increase it with every change of any of them.
  */
-export const stateVersion = 30
+export const stateVersion = 31
 
 /**
  * A hash of their shapes in this version. If they change, test/formats/formats.test.ts fails and
