@@ -175,6 +175,26 @@ it('notes from when damage may hide payouts, also if a later marketplace is soun
   expect(undone).toContain(`erasures after ${timeWithZone(hour(2))} cannot be checked`)
 })
 
+it('lists the undone purchases that are paid at pickup, because no payment tells of them', async () => {
+  const price = { amount: 450, currency: 'EUR' }
+  const purchase = (id: string, state: string, checkout: string, itemId: string) => {
+    const lines = [{ itemId, sellerId: 3, quantity: 2, price }]
+    return { id, state, buyer_id: 7, lines, checkout: { id: checkout } }
+  }
+  const earlier = purchase('a', 'completed', 'pickup_live', '1-1')
+  const later = [
+    purchase('b', 'completed', 'pickup_live', '1-2'),
+    purchase('c', 'failed', 'pickup_live', '1-3'),
+    purchase('d', 'completed', 'cs_live_1', '1-4'),
+  ]
+  await put(1, { rows: { 'customers.purchases': [earlier] } })
+  await put(2, { rows: { 'customers.purchases': [earlier, ...later] } })
+  const { rewound } = (await run({ until: hour(1.5) })).moment
+  const about = { currency: 'EUR', currencyDecimals: 2, momentMs: hour(1) }
+  const undone = rewound && readFileSync(saveUndone(directory, rewound, about), 'utf8')
+  expect(undone?.match(/^seller .*/gm)).toEqual(['seller 3 | buyer 7 | 2 of item 1-2 at 4.50 EUR'])
+})
+
 it('goes back although the end is damaged, and says what it could not check', async () => {
   await put(1)
   const damaged = join(folder, await put(2, { payments: [payment('p')] }))

@@ -1,6 +1,7 @@
 /** Reads from a plain backup what `--until` compares between two moments. */
 import { assert } from '../../../common/assert.ts'
 import { itemId } from '../../../common/ids.ts'
+import { isAtPickup } from '../../../common/ledger/modes.ts'
 import { type PayoutState, payoutIdOf } from '../../../common/ledger/payouts.ts'
 import type { SoldLine, UndonePurchase } from '../../../common/lost-payments.ts'
 import type { Money } from '../../../common/money.ts'
@@ -72,6 +73,8 @@ const nothing = () => ({
   purchaseIds: new Set<string>(),
   /** Filled only for a later state: the purchases that the moment lacks. */
   laterPurchases: new Map<string, UndonePurchase>(),
+  /** Those of them that were completed, and are paid to their sellers. */
+  laterPickupIds: new Set<string>(),
   orders: new Map<number, Order>(),
   payouts: new Map<string, Payout>(),
   actions: [] as Action[],
@@ -131,7 +134,11 @@ const readers: Readonly<Record<string, (row: Fields, found: Found, context: Cont
     const addressId = delivery && JSON.parse(delivery)?.addressId
     if (addressId) found.usedAddresses.add(addressId)
     if (earlier === undefined) found.purchaseIds.add(id)
-    else if (!earlier.purchaseIds.has(id)) found.laterPurchases.set(id, undoneIn(row))
+    else if (!earlier.purchaseIds.has(id)) {
+      found.laterPurchases.set(id, undoneIn(row))
+      const checkout = JSON.parse(row.checkout ?? 'null')
+      if (row.state === 'completed' && isAtPickup(checkout)) found.laterPickupIds.add(id)
+    }
   },
   actions({ serial, at_ms, operator = '', action = '', subject = '', ...row }, { actions }) {
     const note = row.account_id === undefined ? (row.note ?? '') : ''

@@ -32,6 +32,8 @@ export type Later = {
   readonly payouts: readonly LaterPayout[]
   /** The purchases that the moment lacks, by their ids. */
   readonly undone: ReadonlyMap<string, UndonePurchase>
+  /** Those of them that are paid at pickup. They leave no payment by which to find them. */
+  readonly pickups: readonly UndonePurchase[]
   /** Oldest first, and without backups. */
   readonly actions: readonly Action[]
   /** The most ids that were given out of any one kind. */
@@ -57,6 +59,8 @@ export function compare(moment: Facts, ends: readonly Facts[]): Later {
   const givenOut = [...moment.lastIds].flatMap(([kind, last]) =>
     ends.map(({ lastIds }) => (lastIds.get(kind) ?? 0) - last),
   )
+  const undone = new Map(ends.flatMap(({ laterPurchases }) => [...laterPurchases]))
+  const pickupIds = new Set(ends.flatMap(({ laterPickupIds }) => [...laterPickupIds]))
   return {
     deleted: deletedAccounts(moment, ends, actions),
     addresses: [...moment.addresses.values()].filter((address) =>
@@ -64,7 +68,8 @@ export function compare(moment: Facts, ends: readonly Facts[]): Later {
     ),
     shipped: shipped.filter(({ shipments }) => shipments.length > 0),
     payouts: laterPayouts(moment, ends),
-    undone: new Map(ends.flatMap(({ laterPurchases }) => [...laterPurchases])),
+    undone,
+    pickups: [...pickupIds].flatMap((id) => undone.get(id) ?? []),
     actions,
     idsGivenOut: Math.max(0, ...givenOut),
     payments,

@@ -78,16 +78,27 @@ export function uncheckedLines(unchecked: Unchecked | undefined): string[] {
   ]
 }
 
-type Undone = Pick<Later, 'payouts' | 'actions'> & { readonly unchecked: Unchecked | undefined }
+type Undone = Pick<Later, 'payouts' | 'actions' | 'pickups'> & {
+  readonly unchecked: Unchecked | undefined
+}
 
 /** Keeps the lists, which the operator needs after the terminal is closed. Returns the path. */
 export function saveUndone(
   directory: ClusterDirectory,
-  { payouts, actions, unchecked }: Undone,
+  { payouts, actions, pickups, unchecked }: Undone,
   { momentMs, ...currency }: Currency & { readonly momentMs: number },
 ): string {
   const actionLine = (one: Action): string =>
     oneLine([when(one), who(one), one.action, one.subject, one.note].filter(Boolean).join(' | '))
+  const pickupLines = pickups.flatMap(({ buyerId, lines }) =>
+    lines.map(({ sender, quantity, itemId, price }) => {
+      const each = formatMoney(
+        { amount: price, currency: currency.currency },
+        currency.currencyDecimals,
+      )
+      return `seller ${sender} | buyer ${buyerId} | ${quantity} of item ${itemId} at ${each}`
+    }),
+  )
   const lines = [
     `The marketplace has gone back to ${timeWithZone(momentMs)}.`,
     ...uncheckedLines(unchecked),
@@ -99,6 +110,10 @@ export function saveUndone(
     `Actions of operators that were taken afterwards: ${actions.length}`,
     'Repeat those that were right, also payments to partners.',
     ...actions.map(actionLine),
+    '',
+    `Purchases to be paid at pickup that were made afterwards: ${pickups.length}`,
+    'Their units are on sale again. Tell the sellers, who may have handed them over.',
+    ...pickupLines,
   ]
   const path = join(directory.path, 'undone.txt')
   writeFileAtomically(path, `${lines.join('\n')}\n`)
