@@ -20,6 +20,7 @@ const stripe = {
   payments: 'stripe',
   stripeKey: 'rk_test_12345678',
   stripeWebhookSecret: 'whsec_12345678',
+  commission: '5',
 }
 let folder: string
 let said: string
@@ -235,6 +236,8 @@ it.each<[Partial<InitFlags>, string]>([
   [{ payments: 'stripe' }, '--stripe-key is missing.\n--stripe-webhook-secret is missing'],
   [{ ...stripe, stripeKey: 'pk_test_12345678' }, '--stripe-key: expected a secret or restricted'],
   [{ ...stripe, stripeKey: 'sk_live_12345678' }, '--smtp-url: expected a mail server'],
+  [{ payments: 'pickup' }, '--smtp-url: expected a mail server'],
+  [{ ...stripe, commission: undefined }, '--commission is missing'],
   [{ commission: '120' }, '--commission: expected'],
 ])('refuses %j, and writes nothing', async (flags, message) => {
   await expect(run(flags)).rejects.toThrow(message)

@@ -115,20 +115,21 @@ export const questions: Readonly<Record<Topic, Question>> = {
   },
   commission: {
     flag: '--commission <percent>',
-    help: 'your share of each sale (default: 0)',
+    help: 'your share of each sale (default: 0, but Stripe needs an answer)',
     prompt: 'Your commission in percent, which must cover any fees for cards:',
     variables: ['COMMISSION_PERCENT'],
     isRequired: true,
-    usual: () => '0',
+    // Stripe's fees are the operator's, so with 0 every sale would cost her money.
+    usual: (earlier) => (hasStripe(earlier) ? '' : '0'),
   },
   smtpUrl: {
     flag: '--smtp-url <url>',
     help: 'the mail server: smtps://user:password@host',
     prompt: 'Mail server, as smtps://user:password@host (or nothing):',
     variables: ['SMTP_URL'],
-    check: (answer, { stripeKey }) =>
-      answer === '' && stripeKey && !isTestKey(stripeKey)
-        ? 'a mail server, because sellers must hear of a changed bank account'
+    check: (answer, { payments, stripeKey }) =>
+      answer === '' && (payments === 'pickup' || (stripeKey && !isTestKey(stripeKey)))
+        ? 'a mail server, because sellers must hear of real orders and of changes to their accounts'
         : undefined,
     environment: 'SMTP_URL',
     isMasked: true,
