@@ -256,7 +256,7 @@ export const totpOn = totpOff.extend({
     .string(field.notText)
     .regex(/^[A-Z2-7]{32}$/, { error: 'must be 160 bits in Base32' }),
   setupCode: z.string(field.notText).trim().optional().meta({
-    description: 'Needed with a live key of Stripe: from `./agora operators allow-totp`.',
+    description: 'Needed where money is real: from `./agora operators allow-totp`.',
   }),
 })
 

@@ -25,6 +25,7 @@ it('of the writes about accounts and money, only three need no codes [X11]', () 
 it.each<[string | undefined, PaymentMode | undefined, boolean]>([
   ['sk_live_12345678', 'closed', true],
   [undefined, 'live', true],
+  [undefined, 'pickup', true],
   ['sk_test_12345678', 'test', false],
   [undefined, undefined, false],
 ])('with the key %s and buyer servers that say %s, money is real: %s', async (key, mode, is) => {

@@ -60,10 +60,7 @@ function addConnect(program: Command, context: () => Context): void {
     .reduce((command, option) => command.addOption(option), program.command('connect'))
     .description('connect this till to its store, with the key that the seller was shown')
     .option('--key-file <file>', 'read the key from a file; - is standard input')
-    .addHelpText(
-      'after',
-      examples('connect', 'connect --server shop.example:5000,shop.example:5005'),
-    )
+    .addHelpText('after', examples('connect', 'connect --server https://desk.example'))
     .action(async ({ keyFile: file, ...flags }) => {
       const { storeId, folder, locate } = context()
       const servers = locate(flags)
