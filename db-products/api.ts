@@ -14,7 +14,7 @@ import {
   type GroupClientOptions,
 } from '../replication/replica/group-client.ts'
 import { booksOver, consortiumDefinition } from './groups/books.ts'
-import type { ProductsDefinition } from './gen/index.ts'
+import type { Edit, NewItem, ProductsDefinition } from './gen/index.ts'
 import { mergedFeed } from './groups/feed.ts'
 import { findingHomes, type HomeOf } from './groups/homes.ts'
 import type { ProductGroup } from './route.ts'
@@ -66,12 +66,21 @@ export function createProductsClient(options: GroupClientOptions): ProductsClien
   return createGroupClient(productsDefinition(), { ...options, group: 'products' })
 }
 
+const versionOfItems = (items: readonly NewItem[] = []): number =>
+  Math.max(versionOfDetails(items), items.some(({ imported }) => imported) ? 31 : 0)
+
+const versionOfEdits = (edits: readonly Edit[] = []): number =>
+  Math.max(
+    versionOfDetails(edits),
+    edits.some(({ count }) => count?.imported || count?.ifId) ? 31 : 0,
+  )
+
 /** Which requests wait for the group's upgrade. */
 const since: Since<ProductsDefinition> = {
-  CreateItem: (item) => versionOfDetails([item]),
-  CreateItems: ({ items }) => versionOfDetails(items),
-  EditItem: ({ edit }) => versionOfDetails([edit]),
-  EditItems: ({ edits }) => versionOfDetails(edits),
+  CreateItem: (item) => versionOfItems([item]),
+  CreateItems: ({ items }) => versionOfItems(items),
+  EditItem: ({ edit }) => versionOfEdits(edit ? [edit] : []),
+  EditItems: ({ edits }) => versionOfEdits(edits),
   SetLegalDetails: ({ legal }) => (legal?.isTrader === undefined ? 0 : 29),
   ListUnsortedMoney: () => 25,
   GetSetAside: () => 25,

@@ -35,6 +35,7 @@ CREATE TABLE IF NOT EXISTS state.items (
   put_up           bigint NOT NULL,
   count_id         text COLLATE "C",
   counted          jsonb,
+  imported         jsonb,
   up               bigint NOT NULL,
   down             bigint NOT NULL,
   version          bigint NOT NULL,

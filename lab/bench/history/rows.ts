@@ -85,6 +85,7 @@ export function inProducts({ items, orders }: Counts, { price }: Model): Step[] 
         current_category: 'c.category',
         put_up: `c.quantity + ${sold('c.serial = 1')}`,
         count_id: 'c.quantity::text',
+        imported: "model.imported || jsonb_build_object('quantities', ARRAY[c.quantity])",
       },
     },
     {
