@@ -65,12 +65,21 @@ export const HOLIDAY_NOTE_LENGTH_MAX = 300
 export const doubtFields = ['price', 'quantity'] as const
 export type DoubtField = (typeof doubtFields)[number]
 
-/** An import notes in the count id of a draft which values it awaits, as in `10 price?`. */
-export function awaitedIn(countId: string | null | undefined): DoubtField[] {
-  return doubtFields.filter((field) => countId?.includes(` ${field}?`))
-}
+/** How many of its imported quantities an item remembers: those of a quarter of weekly lists. */
+export const IMPORTED_QUANTITIES_MAX = 13
 
-/** For an item that is published, so that no later import can take it for its own draft. */
-export function withoutAwaited(countId: string): string {
-  return countId.replace(/ (price|quantity)\?/g, '')
+/** What an item remembers of imports, so that an old count does not bring sold units back. */
+export type Imported = {
+  /** The fingerprint of the file with the latest count. */
+  readonly file?: string | undefined
+  /** Those that files have given it, or that it was put up with. The latest is last. */
+  readonly quantities: number[]
+  /** The item's version in the latest export whose quantity was edited and imported. */
+  readonly exportVersion?: number | undefined
+  /** The units that open orders needed at the latest count. */
+  readonly needed?: number | undefined
+  /** The seller's answer about `needed`. Until there is one, these units are subtracted. */
+  readonly isSubtracted?: boolean | undefined
+  /** Of a draft that an import has made: the values that it waits for. */
+  readonly doubts: DoubtField[]
 }

@@ -12,7 +12,9 @@ import {
 } from '../common/ids.ts'
 import { detailProblem, forEachDetail, tidyDetail } from '../common/item-details.ts'
 import {
+  doubtFields,
   HANDLE_LENGTH_MAX,
+  IMPORTED_QUANTITIES_MAX,
   itemLimits,
   OPTION_LENGTH_MAX,
   OPTIONS_MAX,
@@ -79,6 +81,15 @@ export const sku = z
 
 export const handle = textOrNone(HANDLE_LENGTH_MAX)
 export const countId = z.string().regex(skuPattern)
+
+export const imported = z.object({
+  file: countId.optional(),
+  quantities: z.array(integer(0, QUANTITY_MAX)).max(IMPORTED_QUANTITIES_MAX),
+  exportVersion: integer(0, Number.MAX_SAFE_INTEGER).optional(),
+  needed: integer(0, QUANTITY_MAX).optional(),
+  isSubtracted: z.boolean().optional(),
+  doubts: z.array(z.enum(doubtFields)).max(doubtFields.length),
+})
 
 export const options = z
   .array(z.object({ name: text(OPTION_LENGTH_MAX), value: text(OPTION_LENGTH_MAX) }))

@@ -4,15 +4,17 @@
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { formerIdWithoutDoubts, importedInFormerId } from '../../common/former-count-ids.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { integer } from '../../replication/replica/requests.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import * as field from '../fields.ts'
+import { refuseField } from '../items/outcomes.ts'
 import { spareOf, warehouseOf, withOwedSettled, withUnits } from '../items/stock.ts'
 import { countedSinceVersion, type ItemRow } from '../items/tables.ts'
 
-/** Without `units` and `change`, the item only remembers the id. */
+/** Without `units` and `change`, the item only remembers `id` and `imported`. */
 export const warehouseCount = z.object({
   id: field.countId,
   units: integer(0, QUANTITY_MAX).optional(),
@@ -20,6 +22,9 @@ export const warehouseCount = z.object({
   change: integer(-QUANTITY_MAX, QUANTITY_MAX).optional(),
   /** Since version 24. The item owes what `change` cannot take away yet. */
   mayOwe: z.boolean().optional(),
+  /** Since version 31, like the next one. The id of the count that the client has seen. */
+  ifId: field.countId.optional(),
+  imported: unlessEmpty(field.imported),
 })
 
 type Count = z.output<typeof warehouseCount>
@@ -31,6 +36,10 @@ export async function afterCount(
   tables: TableSession,
 ): Promise<Outcome<ItemRow>> {
   if (count === undefined || count.id === item.count_id) return succeed(item)
+  if (count.ifId !== undefined && count.ifId !== item.count_id) {
+    return refuseField('count', 'is not taken, because the item was counted again meanwhile')
+  }
+  if (repeatsExport(count, item)) return succeed(item)
   const owedBefore = item.counted?.owed ?? 0
   const { more, owed } = effectOf(count, item, owedBefore)
   if (item.quantity + more < 0) {
@@ -42,7 +51,27 @@ export async function afterCount(
   const counted = (await isGroupAt(countedSinceVersion, tables))
     ? { added: more + owedBefore - owed, addedByHand: 0, owed }
     : null
-  return afterChange({ ...item, count_id: count.id, counted }, more)
+  const imported = count.imported ?? importedInFormerId(count.id)
+  return afterChange({ ...item, count_id: count.id, counted, imported }, more)
+}
+
+/** A running importer of 0.5.0 cannot see that a later one has taken its edited export already. */
+function repeatsExport(count: Count, { imported }: ItemRow): boolean {
+  if (count.imported !== undefined || imported?.file === undefined) return false
+  const { exportVersion, quantities = [] } = importedInFormerId(count.id) ?? {}
+  if (exportVersion === undefined || exportVersion > (imported.exportVersion ?? 0)) return false
+  return quantities.every((quantity) => imported.quantities.includes(quantity))
+}
+
+/** For an item that is published, so that no later import takes it for its own draft. */
+export function withoutDoubts({
+  count_id,
+  imported,
+}: ItemRow): Pick<ItemRow, 'count_id' | 'imported'> {
+  return {
+    count_id: count_id && formerIdWithoutDoubts(count_id),
+    imported: imported?.quantities.length ? { ...imported, doubts: [] } : null,
+  }
 }
 
 /** `more`: the units that go on sale, or off sale if it is negative. */

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { detailsIn, withDetails } from '../../common/item-details.ts'
-import { type Option, optionsText, withoutAwaited } from '../../common/listings.ts'
+import { type Option, optionsText } from '../../common/listings.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
@@ -27,7 +27,7 @@ import { type ItemRow, items, skus } from '../items/tables.ts'
 import { exchangePictures, type LastUses, releasePictures, type User } from '../pictures/uses.ts'
 import { setupRefusal } from '../sellers/setup.ts'
 import { notifyTills } from '../stores/shelves.ts'
-import { afterCount, warehouseCount } from './counts.ts'
+import { afterCount, warehouseCount, withoutDoubts } from './counts.ts'
 
 /** A message that is not set is null, and a list that may be unset lies inside a message. */
 const listOf = <Values>(values: z.ZodType<Values>) =>
@@ -109,14 +109,13 @@ export async function revise(
   if (refusal !== undefined) return refusal
 
   const { isDraft } = edit
-  const { count_id } = counted.value
   if (destination.isMoving) await leaveListing(item, tables)
   const own = {
     ...(await joinListing(counted.value, destination, tables)),
     price: edit.price ?? item.price,
     sku: moveSku(item, edit.sku, tables),
     details: withDetails(item.details, edit.details),
-    ...(isPublished && { count_id: count_id && withoutAwaited(count_id) }),
+    ...(isPublished && withoutDoubts(counted.value)),
     hidden: isDraft === undefined ? item.hidden : await markAfter({ isDraft }, item, tables),
   }
   const revised = withShared(own, shared, edit.condition)

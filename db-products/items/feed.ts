@@ -1,7 +1,6 @@
 /** An item as the feed shows it. */
 import { itemId } from '../../common/ids.ts'
 import { detailsIn } from '../../common/item-details.ts'
-import { awaitedIn } from '../../common/listings.ts'
 import { picturePath } from '../../common/pictures.ts'
 import type { ItemRow } from './tables.ts'
 
@@ -12,7 +11,7 @@ export function showItem(item: ItemRow, currency: string) {
   const { product } = item
   const [picture] = item.pictures
   if (item.is_removed || item.origin !== null) return undefined
-  const doubts = item.hidden?.isDraft ? awaitedIn(item.count_id) : []
+  const doubts = item.imported?.doubts ?? []
   return {
     id: itemId(item.category, item.serial),
     sellerId: item.seller_id,

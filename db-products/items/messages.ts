@@ -2,12 +2,13 @@
  * Items as messages of products.proto. The return types name every field, so a new one that is
  * missing here does not compile.
  */
+import { doubtsInFormerId } from '../../common/former-count-ids.ts'
 import { itemId } from '../../common/ids.ts'
 import { detailsIn } from '../../common/item-details.ts'
-import { awaitedIn } from '../../common/listings.ts'
 import type { Context } from '../declare.ts'
 import type {
   Hidden__Output,
+  Imported__Output,
   Item__Output,
   ItemList__Output,
   ItemReply__Output,
@@ -62,7 +63,7 @@ export function itemMessage(
     formerName: item.renamed?.from ?? '',
     variants: [],
     stock: null,
-    ...(item.hidden && { hidden: hiddenMessage(item.hidden, item.count_id) }),
+    ...(item.hidden && { hidden: hiddenMessage(item.hidden, item) }),
     ...('is_removed' in item && item.is_removed && { isRemoved: true }),
   }
 }
@@ -71,9 +72,14 @@ type Mark = { readonly by: string; readonly reason?: string; readonly isDraft?: 
 
 function hiddenMessage(
   { by, reason = '', isDraft }: Mark,
-  countId: string | null | undefined,
+  item: ItemRow | ItemView,
 ): Hidden__Output {
-  return { by, reason, ...(isDraft && { isDraft, doubts: { fields: awaitedIn(countId) } }) }
+  return { by, reason, ...(isDraft && { isDraft, doubts: { fields: doubtsOf(item) } }) }
+}
+
+function doubtsOf(item: ItemRow | ItemView): string[] {
+  if ('imported' in item) return item.imported?.doubts ?? []
+  return item.doubts ?? doubtsInFormerId(item.count_id)
 }
 
 /** The reply of a command that returns an item. */
@@ -98,12 +104,13 @@ export function catalogueList(
   { currency }: Pick<Context, 'currency'>,
 ): ItemList__Output {
   const withStock = (item: ItemRow): Item__Output => {
-    const { count_id, counted } = item
+    const { count_id, counted, imported } = item
     const stock = {
       warehouse: warehouseOf(item),
       countId: count_id ?? '',
       lastCount: counted && { added: counted.added, addedByHand: counted.addedByHand },
       owed: counted?.owed ?? 0,
+      ...(imported && { imported: imported as Imported__Output }),
     }
     return { ...itemMessage(item, currency, { isWhole: true }), stock }
   }
@@ -116,6 +123,6 @@ export function variantMessage(item: ItemRow, currency: string): Variant__Output
     options: [...(item.listing?.options ?? [])],
     price: { amount: item.price, currency },
     quantity: item.quantity,
-    ...(item.hidden && { hidden: hiddenMessage(item.hidden, item.count_id) }),
+    ...(item.hidden && { hidden: hiddenMessage(item.hidden, item) }),
   }
 }

@@ -1,6 +1,7 @@
 /** A new item: its fields and its row. Sellers, the portals and the consortium all add items. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { importedInFormerId } from '../../common/former-count-ids.ts'
 import { itemId } from '../../common/ids.ts'
 import { withDetails } from '../../common/item-details.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
@@ -36,6 +37,8 @@ export const newItem = (currency: string) =>
     sku: unlessEmpty(field.sku),
     /** Since version 19. */
     isDraft: z.boolean().optional(),
+    /** Since version 31. */
+    imported: unlessEmpty(field.imported),
   })
 
 export type NewItem = z.output<ReturnType<typeof newItem>>
@@ -87,9 +90,10 @@ export async function addItem(
 const neverEdited = { renamed: null, older_offer: null } as const
 
 export function newRow(
-  { name, category, keywords, condition, price, quantity, details, sku, countId }: NewItem,
+  { name, category, keywords, condition, price, quantity, details, sku, ...counted }: NewItem,
   { serial, sellerId, groupTimeMs }: { serial: number; sellerId: number; groupTimeMs: number },
 ): ItemRow {
+  const count_id = details ? (counted.countId ?? String(quantity)) : null
   return {
     serial,
     category,
@@ -107,8 +111,9 @@ export function newRow(
     quantity,
     held: 0,
     put_up: quantity,
-    count_id: details ? (countId ?? String(quantity)) : null,
+    count_id,
     counted: null,
+    imported: counted.imported ?? importedInFormerId(count_id),
     up: 0,
     down: 0,
     version: 1,

@@ -1,5 +1,6 @@
 /** The values that commands about items return. They are stored, so a view lists its columns. */
 import { type Outcome, refuse } from '../../common/errors.ts'
+import { doubtsInFormerId } from '../../common/former-count-ids.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
 import type { ItemRow } from './tables.ts'
 
@@ -38,8 +39,14 @@ export function itemView(item: ItemRow) {
     ...(details !== null && columnsOf(item, sinceVersion10)),
     // Without the reason, which would have to be erased here, too.
     ...(hidden !== null && { hidden: { by: hidden.by, ...(hidden.isDraft && { isDraft: true }) } }),
-    ...(hidden?.isDraft && { count_id: item.count_id }),
+    ...(hidden?.isDraft && draftView(item)),
   }
+}
+
+/** The result of an old log entry has only the id, so `doubts` is left out where the id says them. */
+function draftView({ count_id, imported }: ItemRow) {
+  const doubts = imported?.doubts ?? []
+  return { count_id, ...(doubts.join() !== doubtsInFormerId(count_id).join() && { doubts }) }
 }
 
 /**

@@ -1,7 +1,7 @@
 /** The tables of schema.sql for items, their SKUs, their listings, and markings (hidden.ts). */
 import { assert } from '../../common/assert.ts'
 import type { Details } from '../../common/item-details.ts'
-import type { Option } from '../../common/listings.ts'
+import type { Imported, Option } from '../../common/listings.ts'
 import {
   defineTable,
   jsonb,
@@ -119,6 +119,8 @@ export const items = defineTable({
     count_id: nullable('text'),
     /** Null until its first count in version 24 or later. */
     counted: nullable(jsonb<Counted>()),
+    /** Each count replaces it. Null: nothing is known, as after the count of a program. */
+    imported: nullable(jsonb<Imported>()),
     up: 'bigint',
     down: 'bigint',
     /** Starts at 1 and is incremented by every edit of the seller. */

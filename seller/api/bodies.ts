@@ -10,6 +10,7 @@ import {
   purchaseId,
   time,
 } from '../../roles/api/bodies.ts'
+import { imported } from './item-requests.ts'
 
 export type SellerBody = AccountBody
 
@@ -53,6 +54,7 @@ export const catalogueItem = z
           'added since. Negative ones were taken away. Some counts were recorded without it.',
       }),
     owed: fromZero.meta({ description: 'Units that a count with `mayOwe` has yet to take away.' }),
+    imported: imported.optional(),
   })
   .meta({ id: 'CatalogueItem' })
 

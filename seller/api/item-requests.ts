@@ -6,7 +6,9 @@ import { z } from 'zod'
 import { skuPattern } from '../../common/ids.ts'
 import { detailProblem, forEachDetail, tidyDetail } from '../../common/item-details.ts'
 import {
+  doubtFields,
   HANDLE_LENGTH_MAX,
+  IMPORTED_QUANTITIES_MAX,
   type ItemLimits,
   OPTION_LENGTH_MAX,
   OPTIONS_MAX,
@@ -54,6 +56,48 @@ const countId = ascii(skuPattern).meta({
   description: 'Names this count of the warehouse. The same count a second time has no effect.',
   examples: ['2026-03-01'],
 })
+
+export const imported = z
+  .strictObject({
+    file: ascii(skuPattern)
+      .optional()
+      .meta({
+        description: 'The fingerprint of the file with the latest count.',
+        examples: ['5d41402abc4b2a76'],
+      }),
+    quantities: listOf(field.unitsForSale, IMPORTED_QUANTITIES_MAX, 'quantities').meta({
+      description:
+        'Those that files have given it, or that it was put up with. The latest is last.',
+      examples: [[12, 10]],
+    }),
+    exportVersion: z
+      .int()
+      .min(0)
+      .optional()
+      .meta({
+        description: 'Its version in the latest export whose quantity was edited and imported.',
+        examples: [3],
+      }),
+    needed: field.unitsForSale.optional().meta({
+      description: 'The units that open orders needed at the latest count.',
+    }),
+    isSubtracted: z
+      .boolean({ error: 'must be true or false' })
+      .optional()
+      .meta({
+        description: "The seller's answer about `needed`. Until there is one, they are subtracted.",
+        examples: [true],
+      }),
+    doubts: listOf(z.enum(doubtFields), doubtFields.length, 'fields').meta({
+      description: 'The values that a draft waits for. Publishing it empties this list.',
+      examples: [[]],
+    }),
+  })
+  .meta({
+    description:
+      'What the item remembers for `seller import` and the desk. Each count replaces it. Other ' +
+      'programs can leave it out.',
+  })
 
 const handle = field.text(0, HANDLE_LENGTH_MAX).meta({
   description:
@@ -120,6 +164,7 @@ export function itemRequest(rules: ItemRules) {
       ...itemFields(rules),
       quantity: field.unitsForSale,
       countId: countId.optional(),
+      imported: imported.optional(),
     })
     .refine(({ handle, options = [] }) => options.length === 0 || Boolean(handle), {
       path: ['options'],
@@ -156,6 +201,8 @@ const countOrChange = z
     units: field.unitsForSale.optional(),
     change: field.unitsChange.optional(),
     mayOwe: z.literal(true, { error: 'must be true' }).optional(),
+    ifId: countId.optional(),
+    imported: imported.optional(),
   })
   .refine(({ units, change }) => units === undefined || change === undefined, {
     path: ['change'],

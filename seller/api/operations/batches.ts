@@ -65,7 +65,10 @@ Instead of \`units\`, a \`count\` can have a \`change\`: it adds so many units, 
 those for sale. If the catalogue shows \`owed\` for the item, you can add \`mayOwe\`. Then the item \
 owes the rest. Units that come back from failed purchases, cancelled orders or stores make up for \
 that before any is for sale. A count with \`units\` ends that. Once you add units or restock a \
-return, the item owes at most what open purchases hold.`
+return, the item owes at most what open purchases hold.
+
+A \`count\` with \`ifId\` is invalid unless the item's latest count has that id, or this one's \
+already. It can also have \`imported\`, as the catalogue shows it.`
 
 const edits = unchecked<BatchEdit>('edit').meta({
   description:

@@ -2,10 +2,11 @@
  * Handles the operations that import and export need: all items in full, and the limits of new
  * ones.
  */
-import type { Item__Output } from '../../../db-products/api.ts'
+import { doubtFields, type Imported } from '../../../common/listings.ts'
+import type { Imported__Output, Item__Output } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import { ownItemBody, pageBody } from '../../../roles/server/wire.ts'
+import { given, ownItemBody, pageBody } from '../../../roles/server/wire.ts'
 import type { CatalogueItem } from '../../api/bodies.ts'
 import * as operations from '../../api/operations/items.ts'
 import type { SellerOptions } from '../options.ts'
@@ -23,7 +24,7 @@ export function addCatalogue(api: Api, { groups, sessions, config }: SellerOptio
 }
 
 export function catalogueBody(item: Item__Output): CatalogueItem {
-  const { warehouse = item.quantity, countId, lastCount, owed = 0 } = item.stock ?? {}
+  const { warehouse = item.quantity, countId, lastCount, owed = 0, imported } = item.stock ?? {}
   return {
     ...ownItemBody(item),
     version: item.version,
@@ -31,5 +32,12 @@ export function catalogueBody(item: Item__Output): CatalogueItem {
     ...(countId && { countId }),
     ...(lastCount && { lastCount }),
     owed,
+    ...(imported && { imported: importedBody(imported) }),
   }
+}
+
+function importedBody(message: Imported__Output): Imported {
+  const { file, quantities, exportVersion, needed, isSubtracted } = message
+  const doubts = doubtFields.filter((field) => message.doubts.includes(field))
+  return { quantities, doubts, ...given({ file, exportVersion, needed, isSubtracted }) }
 }

@@ -25,6 +25,7 @@ export function newItemMessage(item: ItemRequest) {
     details: detailsIn(item),
     options: [...(item.options ?? [])],
     ...(item.isDraft && { isDraft: true }),
+    ...(item.imported && { imported: given(item.imported) }),
   }
 }
 

@@ -21,7 +21,7 @@ export function draftRules(cluster: () => TestCluster): void {
     const { id, sellerId, isDraft, doubts } = await putUp(seller, {
       name,
       isDraft: true,
-      countId: '5 price?',
+      imported: { quantities: [5], doubts: ['price'] },
     })
     const found = async () => (await buyer.search({ keywords: [name] })).items.map((one) => one.id)
     const page = () => send({ url: `${report().buyers[0]}/items/${id}`, method: 'GET' })
@@ -45,7 +45,7 @@ export function draftRules(cluster: () => TestCluster): void {
     expect(await codeOf(buyCart(buyer))).toBe('OUT_OF_STOCK')
 
     const [own] = (await seller.listCatalogue()).items
-    expect(own).toMatchObject({ quantity: lamp.quantity, isDraft: true, countId: '5' })
+    expect(own).toMatchObject({ quantity: lamp.quantity, isDraft: true, imported: { doubts: [] } })
     const changes = (await seller.listChanges({ cursor })).items.map(({ data }) => data)
     expect(changes.at(-1)).toMatchObject({ id, isDraft: true })
     for (const shown of [own, ...changes]) {

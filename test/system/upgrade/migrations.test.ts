@@ -1,6 +1,7 @@
 /** Data of older versions under this program, without a group. */
 import type { Client } from 'pg'
 import { afterEach, describe, expect, it } from 'vitest'
+import { importedInFormerId } from '../../../common/former-count-ids.ts'
 import { NewerData } from '../../../common/newer-data.ts'
 import { customersApplication } from '../../../db-customers/application.ts'
 import { productsApplication } from '../../../db-products/application.ts'
@@ -186,6 +187,40 @@ it('sales without numbers, from the first databases, are numbered', async () => 
   expect(rows).toEqual(before.rows.map((row) => ({ ...row, refunded: 0, returned: 0 })))
   const counted = await client.query("SELECT value FROM state.counters WHERE name = 'sale_serial'")
   expect(counted.rows).toEqual([{ value: before.rows.length }])
+})
+
+it('what imports have noted in the ids of counts gets the fields that an old command gives', async () => {
+  const known = (quantities: number[], more = {}) => ({ quantities, doubts: [], ...more })
+  const needing = (needed: number) => ({ needed, isSubtracted: false })
+  const fields = Object.entries({
+    '0': known([0]),
+    '1000000': known([1_000_000]),
+    '000': known([0], needing(2)),
+    '30(17)': known([30], needing(17)),
+    'v3>5': known([5], { exportVersion: 3 }),
+    '10 v3>05': known([10, 5], { exportVersion: 3, ...needing(1) }),
+    '10 v3>5(40)': known([10, 5], { exportVersion: 3, ...needing(40) }),
+    '0010 v3>5 price?': known([5, 10], { exportVersion: 3, doubts: ['price'], ...needing(2) }),
+    '7 price? quantity?': known([7], { doubts: ['price', 'quantity'] }),
+    ' quantity?': known([], { doubts: ['quantity'] }),
+    'Monday price?': known([], { doubts: ['price'] }),
+    '2026-03-01': null,
+    '20260301': null,
+    undone: null,
+  })
+  const client = await emptyDatabase()
+  await loadOldData(client, 'products', 24)
+  await client.query(
+    `INSERT INTO state.items
+     SELECT (jsonb_populate_record(model, jsonb_build_object('serial', 9000 + at, 'count_id', id))).*
+     FROM unnest($1::text[]) WITH ORDINALITY AS ids (id, at), state.items AS model
+     WHERE model.serial = (SELECT min(serial) FROM state.items)`,
+    [fields.map(([id]) => id)],
+  )
+  await SqlStateMachine.open(client, productsApplication('USD'))
+  const { rows } = await client.query('SELECT count_id, imported FROM state.items ORDER BY serial')
+  expect(rows.slice(-fields.length).map(Object.values)).toEqual(fields)
+  for (const row of rows) expect(importedInFormerId(row.count_id)).toEqual(row.imported)
 })
 
 it('refuses data of a newer version with one sentence', async () => {
