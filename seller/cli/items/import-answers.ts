@@ -8,7 +8,7 @@ import type { PlanOptions } from '../../import/plan/types.ts'
 import { type PriceQuestion, priceQuestions } from '../../import/read/catalogue.ts'
 import { categoryFinder } from '../../import/read/values/lists.ts'
 import type { Outcome } from '../../import/run.ts'
-import { decisionsOf, type Finding, neededOf } from '../../import/summary.ts'
+import { decisionsOf, type Finding, stockQuestionsOf } from '../../import/summary.ts'
 import { sayFinding } from './import-outcome.ts'
 
 export type AnswerFlags = {
@@ -18,11 +18,19 @@ export type AnswerFlags = {
   readonly quantity?: number
   readonly confirmPrices?: true
   readonly subtractOpenOrders?: boolean
+  readonly newCount?: boolean
+  readonly countAgain?: true
 }
 
 export type Answers = Pick<
   PlanOptions,
-  'defaultCategory' | 'categories' | 'defaultQuantity' | 'confirmed' | 'subtractsOpenUnits'
+  | 'defaultCategory'
+  | 'categories'
+  | 'defaultQuantity'
+  | 'confirmed'
+  | 'subtractsOpenUnits'
+  | 'isNewCount'
+  | 'countsAgain'
 >
 
 export function addAnswerFlags(command: Command): void {
@@ -32,7 +40,10 @@ export function addAnswerFlags(command: Command): void {
     .option('--quantity <units>', 'for new items that have no count (default: 1)', unitsFrom)
     .option('--confirm-prices', 'take large changes of price, and one price for all variants')
     .option('--subtract-open-orders', 'the counts include sold units that have not left yet')
-    .option('--no-subtract-open-orders', 'they do not, so do not ask')
+    .option('--no-subtract-open-orders', 'they do not')
+    .option('--new-count', 'quantities that were imported before are counted anew')
+    .option('--no-new-count', 'they are the old ones, as in a corrected file')
+    .option('--count-again', 'take the quantities even if the same file was the last one')
 }
 
 function addCategory(text: string, earlier: AnswerFlags['mapCategory']): Record<string, string> {
@@ -62,6 +73,8 @@ export function answersFrom(flags: AnswerFlags, { categoryNames }: Market): Answ
     defaultQuantity: flags.quantity,
     confirmed: flags.confirmPrices ? priceQuestions : [],
     subtractsOpenUnits: flags.subtractOpenOrders,
+    isNewCount: flags.newCount,
+    countsAgain: flags.countAgain,
   }
 }
 
@@ -79,8 +92,10 @@ export async function askAtTerminal(
   given: Answers,
 ): Promise<Answers | undefined> {
   const decisions = decisionsOf(preview).filter(({ confirms }) => confirms !== undefined)
-  const needed = given.subtractsOpenUnits === undefined ? neededOf(preview) : undefined
-  if (decisions.length === 0 && needed === undefined) return undefined
+  const ofStock = stockQuestionsOf(preview).filter(
+    ({ option, isOpen }) => given[option] === undefined && (isOpen || option === 'isNewCount'),
+  )
+  if (decisions.length + ofStock.length === 0) return undefined
   const confirmed = [...(given.confirmed ?? [])]
   for (const question of priceQuestions) {
     const findings = decisions
@@ -88,8 +103,9 @@ export async function askAtTerminal(
       .map((finding) => ({ ...finding, text: `Unless you say yes, ${finding.text}` }))
     if (findings.length > 0 && (await ask(findings, wordings[question]))) confirmed.push(question)
   }
-  const subtracts = needed && (await ask([needed], 'Subtract them from the counts?'))
-  return { ...given, confirmed, subtractsOpenUnits: subtracts ?? given.subtractsOpenUnits }
+  const answers = { ...given, confirmed }
+  for (const one of ofStock) answers[one.option] = await ask([one], one.question)
+  return answers
 }
 
 async function ask(findings: readonly Finding[], message: string): Promise<boolean> {

@@ -9,7 +9,7 @@ const soaps = (price: number): string => `Soap,${price},Choice,"1 bar,3 bars"`
 
 /** The seller's items after a confirmed import of the file. */
 async function onSale(text: string): Promise<OwnItem[]> {
-  const { added } = await plan(text, [], { asks: true, confirmed: ['one price'] })
+  const { added } = await plan(text, [], { confirmed: ['one price'] })
   return added.map(({ name, handle, options, price }, at) =>
     own(at, `${name}, ${options?.[0]?.value}`, {
       handle,
@@ -48,71 +48,25 @@ describe('a script', () => {
     expect(new Set(added.map(({ isDraft }) => isDraft))).toEqual(new Set([true]))
     expect(doubts).toMatchObject(added.map(() => ({ confirms: 'one price' })))
   })
-
-  it.each([
-    ['T-Shirt Herren', 'Size', 'S,M,L'],
-    ['"Linen Shirt, Blue"', 'Size', 'Small,Large'],
-    ['Rain Coat with Hood', 'Size', '38,40'],
-    ['Kimono', 'Size', 'S,M,XL'],
-    ['Poncho', 'Size', 'S,M,L,XL'],
-    ['Silk Top', 'Size', 'S,M,L'],
-    ['Baseball Cap', 'Size', 'Small,Large'],
-    ['Table Tennis Shirt', 'Size', 'S,M'],
-    ['Wrap Dress Linen Floral', 'Size', 'S,M'],
-    ['"Handmade Gift, Wool Hat"', 'Size', 'S,M'],
-    ['Crop Top Black', 'Size', 'S,M'],
-    ['Box Pleat Skirt Navy', 'Size', 'S,M'],
-    ['Gold Ring Luna', 'Size', '6,7'],
-    ['Romper', 'Size', '3 months,12 months'],
-    ['Silver Ring', 'Size', '6,7.5,9'],
-    ['Silver Band', 'Ring size', '52,54'],
-    ['Mug', 'Colour', 'Red,Blue'],
-  ])('sells %s in %s %s, with one warning', async (title, option, values) => {
-    const { added, doubts, notes } = await plan(etsy(`${title},8,${option},"${values}"`))
-    expect([added.length > 1, added.some(({ isDraft }) => isDraft)]).toEqual([true, false])
-    expect(doubts).toEqual([])
-    expect(notes.filter(({ message }) => message.includes('some cost more'))).toHaveLength(1)
-  })
-
-  it.each([
-    ['Oak', 'Ash', 0],
-    ['Model 7S', 'Model 8S', 0],
-    ['6 months', '12 months', 0],
-    ['1 kg', '5 kg', 2],
-  ])('takes the price of a parent for %s and %s with %i doubts', async (one, other, count) => {
-    const text = [
-      'Type,SKU,Name,Regular price,Parent,Attribute 1 name,Attribute 1 value(s)',
-      'variable,P,Chips,9,,Kind,',
-      `variation,P1,,,P,Kind,${one}`,
-      `variation,P2,,,P,Kind,${other}`,
-    ].join('\n')
-    expect((await plan(text)).doubts).toHaveLength(count)
-    expect((await plan(text, [], { asks: true })).doubts).toHaveLength(2)
-  })
-
-  it('keeps its doubt about items that are on sale', async () => {
-    const { doubts } = await plan(etsy(soaps(8)), await onSale(etsy(soaps(8))))
-    expect(doubts).toMatchObject([{ effect: 'kept' }, { effect: 'kept' }])
-  })
 })
 
 describe('a person', () => {
   const text = etsy(shirts, soaps(8))
 
   it('gets one question for the file, whatever the goods are', async () => {
-    const { added, doubts } = await plan(text, [], { asks: true })
+    const { added, doubts } = await plan(text, [])
     expect(added.map(({ isDraft }) => isDraft)).toEqual([true, true, true, true])
     expect(new Set(doubts.map(({ confirms, message }) => confirms + message)).size).toBe(1)
     expect(doubts[0]).toMatchObject({ confirms: 'one price', values: '30.00 USD' })
   })
 
   it('sells all after one confirmation', async () => {
-    const { added, doubts } = await plan(text, [], { asks: true, confirmed: ['one price'] })
+    const { added, doubts } = await plan(text, [], { confirmed: ['one price'] })
     expect([added.length, added.some(({ isDraft }) => isDraft), doubts]).toEqual([4, false, []])
   })
 
   it('is not asked about the same prices again', async () => {
-    const { added, doubts, notes } = await plan(text, await onSale(text), { asks: true })
+    const { added, doubts, notes } = await plan(text, await onSale(text))
     expect([added, doubts, notes.filter(({ kind }) => kind === 'decide')]).toEqual([[], [], []])
   })
 
@@ -121,20 +75,20 @@ describe('a person', () => {
       ...item,
       price: usd(800 + 1_300 * at),
     }))
-    expect((await plan(etsy(soaps(8)), items, { asks: true })).doubts).toEqual([])
-    const { added, changes } = await plan(text, items, { asks: true, confirmed: ['one price'] })
+    expect((await plan(etsy(soaps(8)), items)).doubts).toEqual([])
+    const { added, changes } = await plan(text, items, { confirmed: ['one price'] })
     expect([added.length, changes]).toEqual([2, []])
   })
 
   it('is asked about a new price, and about its jump apart', async () => {
     const [items, next] = [await onSale(text), etsy(shirts, soaps(80))]
-    const asked = await plan(next, items, { asks: true })
+    const asked = await plan(next, items)
     expect(asked.doubts.map(({ confirms }) => confirms).join()).toBe(
       'one price,jump,one price,jump',
     )
-    const half = await plan(next, items, { asks: true, confirmed: ['one price'] })
+    const half = await plan(next, items, { confirmed: ['one price'] })
     expect(half.changes).toEqual([])
-    const all = await plan(next, items, { asks: true, confirmed: ['one price', 'jump'] })
+    const all = await plan(next, items, { confirmed: ['one price', 'jump'] })
     expect(all.changes).toMatchObject([{ price: usd(8_000) }, { price: usd(8_000) }])
   })
 })

@@ -72,7 +72,7 @@ describe('520 beside 00520', () => {
 
   it('is added as a draft where a person can answer', async () => {
     const { file } = await plan(table('Bowl,520,13'))
-    expect(matchFile(file, [vase], { asks: true }).file.items).toMatchObject([{ isDraft: true }])
+    expect(matchFile(file, [vase]).file.items).toMatchObject([{ isDraft: true }])
   })
 
   it('does not take the item with this very SKU if it fits two others', async () => {

@@ -11,17 +11,14 @@ import { excerpt, Report } from '../read/report.ts'
 import { listingNameOf } from './compare.ts'
 import { codeIn, isScientific, whyUnclear } from './spoilt-codes.ts'
 import { type Matches, matchLines } from './match.ts'
-import type { PlanOptions } from './types.ts'
 
 const resemblance = 'only a spreadsheet may have made its code differ from that of another item'
 const addedAsDraft = `added as a draft, because ${resemblance}. If it is new, publish it`
-const addedForSale = `added, although ${resemblance}. If they are the same, take one off sale`
 
 /** `matches` refers to the lines of the file that is returned. Unclear lines have become problems. */
 export function matchFile(
   file: Catalogue,
   own: readonly OwnItem[],
-  { asks }: Pick<PlanOptions, 'asks'>,
 ): { readonly file: Catalogue; readonly matches: Matches } {
   const report = new Report()
   const { suspected, ...found } = matchLines(file.items, own)
@@ -47,12 +44,12 @@ export function matchFile(
     const [finding] = findings
     if (finding) {
       const value = `${finding.code} beside ${finding.suspects[0]?.name}`
-      report.tellAbout(line.line)('decide', finding.key, asks ? addedAsDraft : addedForSale, value)
+      report.tellAbout(line.line)('decide', finding.key, addedAsDraft, value)
     }
     const model = item ?? found.listings.get(line.handle ?? '')?.[0]
     const whole = {
       ...(model ? withWholeValues(line, model, !item, report.notes) : line),
-      ...(finding && asks && { isDraft: true }),
+      ...(finding && { isDraft: true }),
       sku: chooseSku(line, item),
     }
     items.push(whole)

@@ -1,5 +1,6 @@
 /** The preview of an import: a dry run, with the choices that the command line has as flags. */
 import { useState } from 'preact/hooks'
+import type { Shop } from '../../../seller/import/open-units.ts'
 import type { Catalogue } from '../../../seller/import/read/catalogue.ts'
 import { excerpt } from '../../../seller/import/read/report.ts'
 import type { Outcome } from '../../../seller/import/run.ts'
@@ -15,13 +16,13 @@ import {
   withRestAnswered,
 } from './answers/gaps.tsx'
 import { NoColumn } from './answers/missing.tsx'
-import { type Confirmable, Confirmation, Decisions, OpenOrders } from './decisions.tsx'
+import { type Confirmable, Confirmation, Decisions, StockQuestions } from './decisions.tsx'
 import { PictureChoice, type PictureChoices } from './pictures/choice.tsx'
 import type { Ended } from './result.tsx'
 import { runImport } from './run.ts'
 import { Start } from './start.tsx'
 import { NewItems, Option, Problems, Sections, Shortfalls, Step } from './summary.tsx'
-import { type Shop, usePlan, withLatestOrders } from './use-plan.ts'
+import { latestPlan, usePlan } from './use-plan.ts'
 
 type Props = {
   readonly file: File
@@ -50,7 +51,7 @@ export function Preview(props: Props) {
   const choose = (changed: Partial<Choices>): void => setChoices({ ...choices, ...changed })
   const { publish } = choices
   const planned = usePlan({ ...props, publish, isNextVersion: earlier !== undefined })
-  const { plan, outcome, options, confirmables, confirm } = planned
+  const { plan, outcome, options, confirmables, confirm, give } = planned
   const asked = { gaps: plan.gaps, columns: catalogue.columns, answers, earlier, onChange }
   const shortfalls = [
     newCategoriesText(asked) ?? [],
@@ -65,8 +66,8 @@ export function Preview(props: Props) {
   const start = async (): Promise<void> => {
     // They are kept first, because an interrupted import goes on with the same file and answers.
     keep()
-    const latest = await withLatestOrders(planned, props)
-    props.onDone({ outcome: await runImport({ ...prepared, plan: latest }), shortfalls })
+    const latest = await latestPlan(planned, props)
+    props.onDone({ outcome: await runImport({ ...prepared, ...latest }), shortfalls })
   }
   const setUpdate = (update: boolean, publishes: boolean): void => {
     onChange({ update })
@@ -97,10 +98,11 @@ export function Preview(props: Props) {
         {confirmables.map((one) => (
           <Confirmation key={one.question} {...one} onChange={(is) => answer(one, is)} />
         ))}
-        <OpenOrders
-          outcome={outcome}
-          isSubtracted={answers.subtractsOpenUnits === true}
-          onChange={(subtractsOpenUnits) => onChange({ subtractsOpenUnits })}
+        <StockQuestions
+          {...{ outcome, options }}
+          onAnswer={(option, is) =>
+            (option === 'subtractsOpenUnits' ? onChange : give)({ [option]: is })
+          }
         />
         {(differing > 0 || confirmables.some(({ question }) => question === 'jump')) && (
           <Option isOn={options.update} onChange={(isOn) => setUpdate(isOn, false)}>

@@ -1,5 +1,5 @@
 /** The button that starts an import. It says what will happen, and then how far that is. */
-import type { Outcome } from '../../../seller/import/run.ts'
+import { hasOpenDoubts, type Outcome } from '../../../seller/import/run.ts'
 import { recognised } from '../../../seller/import/summary.ts'
 import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { Button, Notice } from '../../kit/components.tsx'
@@ -65,9 +65,9 @@ export function Start(props: Props) {
 }
 
 /** For the button of an import that would change nothing. */
-function whyIdle({ differences, cleared, doubts }: Outcome): string {
-  if (differences.length > 0 || cleared > 0) return 'Choose what to do'
-  return doubts.length > 0 ? 'See the warning above' : 'Nothing to do'
+function whyIdle(outcome: Outcome): string {
+  if (outcome.differences.length > 0 || outcome.cleared > 0) return 'Choose what to do'
+  return hasOpenDoubts(outcome) ? 'See the warning above' : 'Nothing to do'
 }
 
 function stepsOf(prepared: Prepared, { created, drafts, updated }: Outcome): string[] {

@@ -56,6 +56,9 @@ function textsOf(answers: Answers): Record<string, readonly string[]> {
     ],
     Quantity: quantity === '' ? [] : [`${quantity} for each new product without a count`],
     'Existing products': [update === false ? 'Leave them as they are' : 'Update them'],
-    'Open orders': subtractsOpenUnits ? ['Subtract their units from the counts'] : [],
+    'Open orders':
+      subtractsOpenUnits === undefined
+        ? []
+        : [`${subtractsOpenUnits ? 'Subtract' : 'Do not subtract'} their units from the counts`],
   }
 }
