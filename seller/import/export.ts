@@ -26,14 +26,9 @@ export function* exportParts(
 }
 
 function exported(item: OwnItem, server: string): ExportedItem {
-  const { id, handle, sku, category, keywords, condition, options = [], pictures = [] } = item
+  const { options = [], pictures = [], doubts: _, ...same } = item
   return {
-    id,
-    handle,
-    sku,
-    category,
-    keywords,
-    condition,
+    ...same,
     options,
     name: listingNameOf(item),
     price: item.price.amount,
@@ -41,6 +36,5 @@ function exported(item: OwnItem, server: string): ExportedItem {
     details: detailsIn(item),
     pictures: pictures.map((path) => server + path),
     exported: markOf(item),
-    isDraft: item.isDraft,
   }
 }

@@ -1,23 +1,17 @@
 /** Carries out the plan of an import, for the command line and for the desk. */
-import type { FieldProblem } from '../../common/errors.ts'
+import { AWAITS_UPGRADE, type FieldProblem } from '../../common/errors.ts'
 import { allPages } from '../../common/pages.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../api.ts'
-import type {
-  Difference,
-  Gaps,
-  LineDoubt,
-  NeededUnits,
-  NewItem,
-  Plan,
-  Remark,
-} from './plan/types.ts'
-import type { Catalogue, Column, Problem, Question } from './read/catalogue.ts'
+import type { Difference, LineDoubt, NewItem, Plan } from './plan/types.ts'
+import type { Catalogue, Problem } from './read/catalogue.ts'
 import { sendEdits, sendItems } from './send.ts'
 
+type Findings = Pick<Catalogue, 'layout' | 'columns' | 'questions'> &
+  Pick<Plan, 'problems' | 'gaps' | 'needed' | 'repeats' | 'notes'>
+
 /** What an import has done, or would do. `seller import --json` prints it. */
-export type Outcome = {
-  readonly layout: string
-  readonly columns: readonly Column[]
+export type Outcome = Findings & {
   /** Of the file. A single item counts as a listing, too. A list without names has none. */
   readonly listings: number
   readonly items: number
@@ -32,16 +26,15 @@ export type Outcome = {
   readonly cleared: number
   /** Lines with a problem. */
   invalid: number
-  readonly problems: Problem[]
   doubts: LineDoubt[]
-  readonly questions: readonly Question[]
-  readonly gaps: Gaps
-  readonly needed: readonly NeededUnits[]
   differences: Difference[]
-  readonly notes: Remark[]
   /** Only if they were asked for. */
   pictures?: { added: number; readonly problems: Problem[] }
 }
+
+/** Whether a price or a quantity waits for the seller's answer. */
+export const hasOpenDoubts = ({ doubts, needed, repeats }: Outcome): boolean =>
+  doubts.length > 0 || [...needed, ...repeats].some(({ isOpen }) => isOpen)
 
 export async function listOwnItems(
   client: Pick<SellerClient, 'listCatalogue' | 'nextPage'>,
@@ -76,6 +69,7 @@ export class ImportRun {
       questions,
       gaps: plan.gaps,
       needed: plan.needed,
+      repeats: plan.repeats,
       differences: [...plan.differences],
       notes: [...plan.notes],
     }
@@ -134,6 +128,14 @@ export class ImportRun {
   }
 
   #refuse(line: number, errors: readonly FieldProblem[]): void {
+    // A running server of 0.5.0 does not know this field.
+    if (errors.some(({ path }) => /^(count\.)?imported$/.test(path))) {
+      throw new ApiProblem(503, {
+        code: 'UNAVAILABLE',
+        detail: AWAITS_UPGRADE,
+        awaitsUpgrade: true,
+      })
+    }
     this.outcome.invalid += 1
     for (const { path, message } of errors) {
       this.outcome.problems.push({ line, message: `${path} ${message}`.trim() })

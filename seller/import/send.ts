@@ -15,7 +15,7 @@ export async function sendItems<Sent extends Entry>(
 ): Promise<void> {
   const bodyOf = ({ item }: Sent, before: Sent | undefined): ItemRequest =>
     item.handle && item.handle === before?.item.handle ? { ...item, ...withoutShared } : item
-  for (const { sent, bodies } of batchesOf(entries, bodyOf, ({ reach = 1 }) => reach)) {
+  for (const { sent, bodies } of batchesOf(entries, bodyOf)) {
     const results = await client.createItems(bodies)
     for (const [place, result] of results.entries()) onResult(result, sent[place] as Sent)
   }
@@ -29,12 +29,7 @@ export async function sendEdits(
   edits: Iterable<PlannedEdit>,
   onResult: (result: EditResult, edit: PlannedEdit) => void,
 ): Promise<void> {
-  const batches = batchesOf(
-    edits,
-    ({ edit }) => edit,
-    ({ reach }) => reach,
-  )
-  for (const { sent, bodies } of batches) {
+  for (const { sent, bodies } of batchesOf(edits, ({ edit }) => edit)) {
     const results = await client.editItems(bodies)
     for (const [place, result] of results.entries()) onResult(result, sent[place] as PlannedEdit)
   }
@@ -42,11 +37,10 @@ export async function sendEdits(
 
 type Batch<Sent, Body> = { sent: Sent[]; bodies: Body[]; sizeBytes: number; reach: number }
 
-/** `bodyOf` also gets the entry before it in the batch. `reachOf`: how many items it concerns. */
-function* batchesOf<Sent, Body>(
+/** `bodyOf` also gets the entry before it in the batch. `reach`: how many items it concerns. */
+function* batchesOf<Sent extends { readonly reach?: number }, Body>(
   entries: Iterable<Sent>,
   bodyOf: (entry: Sent, before: Sent | undefined) => Body,
-  reachOf: (entry: Sent) => number,
 ): Generator<Batch<Sent, Body>> {
   const encoder = new TextEncoder()
   const sizeOf = (body: Body): number => encoder.encode(JSON.stringify(body)).length + 1
@@ -55,7 +49,7 @@ function* batchesOf<Sent, Body>(
   for (const entry of entries) {
     let body = bodyOf(entry, batch.sent.at(-1))
     let sizeBytes = sizeOf(body)
-    const reach = reachOf(entry)
+    const { reach = 1 } = entry
     if (
       batch.reach + reach > batchLimits.items ||
       batch.sizeBytes + sizeBytes > batchLimits.bytes

@@ -3,7 +3,14 @@ import { groupBy } from '../../common/group-by.ts'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { counted, plural } from '../../common/plural.ts'
 import { categoryText } from './plan/compare.ts'
-import type { Difference, LineDoubt, PlanOptions, Remark } from './plan/types.ts'
+import type {
+  Difference,
+  LineDoubt,
+  NeededUnits,
+  PlanOptions,
+  Remark,
+  Repeat,
+} from './plan/types.ts'
 import type { MappableField, PriceQuestion, Problem, Question } from './read/catalogue.ts'
 import { excerpt } from './read/report.ts'
 import type { Outcome } from './run.ts'
@@ -59,21 +66,41 @@ export function mayBeIgnored(field: MappableField, { columns }: Pick<Outcome, 'c
   return fields.includes(undefined) && !fields.includes(field)
 }
 
-/** Lists the counts that may include units of open orders. Undefined if there are none. */
-export function neededOf({ needed }: Outcome): Finding | undefined {
-  const [first] = needed
-  if (first === undefined) return undefined
-  const units = counted(
-    needed.reduce((sum, one) => sum + one.needed, 0),
-    'unit',
-  )
-  const effect = first.isSubtracted
-    ? 'which are subtracted from the counts of the file'
-    : 'which could be sold twice if the counts of the file include them'
-  return cut(`open orders still need ${units}, ${effect}`, needed, (one) => {
-    const figures = `${one.inFile.toLocaleString('en')} in the file, ${one.needed.toLocaleString('en')} needed`
-    return `${excerpt(one.name)} (line ${one.line}): ${figures}`
-  })
+/** A question about the quantities of the file. `option` takes the answer. */
+export type StockQuestion = Finding & {
+  readonly option: 'isNewCount' | 'countsAgain' | 'subtractsOpenUnits'
+  readonly question: string
+  /** The stock may be too low until it is answered. */
+  readonly isOpen: boolean
+}
+
+export function stockQuestionsOf({ repeats, needed }: Outcome): StockQuestion[] {
+  const same = repeats.filter(({ isSameFile }) => isSameFile)
+  const unclear = repeats.filter(({ isSameFile }) => !isSameFile)
+  const units = needed.reduce((sum, one) => sum + one.needed, 0)
+  const effect = needed.some(({ isSubtracted }) => isSubtracted) ? 'are' : 'are not'
+  const texts = {
+    countsAgain: `this file was imported before, and the stock or the orders of ${counted(same.length, 'item')} have changed since`,
+    isNewCount: `the quantities of ${counted(unclear.length, 'item')} may have been imported before, and could bring sold units back`,
+    subtractsOpenUnits: `the counts may include ${counted(units, 'unit')} of open orders, which ${effect} subtracted`,
+  }
+  const asking = (option: StockQuestion['option'], question: string, all: readonly Counted[]) => {
+    const isOpen = all.some((one) => one.isOpen)
+    const text = texts[option] + (isOpen ? '. Until you answer, the lower count applies' : '')
+    return all.length > 0 ? [{ ...cut(text, all, entryOf), option, question, isOpen }] : []
+  }
+  return [
+    ...asking('countsAgain', 'Count the same file again?', same),
+    ...asking('isNewCount', 'Is this a new count?', unclear),
+    ...asking('subtractsOpenUnits', 'Have you also counted sold units that had not left?', needed),
+  ]
+}
+
+type Counted = NeededUnits | Repeat
+
+function entryOf(one: Counted): string {
+  const more = 'needed' in one ? `${one.needed} needed` : `${one.inShop} in stock before`
+  return `${excerpt(one.name)} (line ${one.line}): ${one.inFile} in the file, ${more}`
 }
 
 /** What the seller must look at: the doubts first, each with what it does to the items. */

@@ -2,7 +2,7 @@
  * Takes back what the count of an import has added or removed. Only the marketplace knows how much
  * that was, because units may have sold between the preview and the count.
  */
-import { withoutAwaited } from '../../common/listings.ts'
+import { formerIdWithoutDoubts } from '../../common/former-count-ids.ts'
 import type { BatchEdit, CatalogueItem as OwnItem } from '../api.ts'
 
 type Count = NonNullable<BatchEdit['count']>
@@ -30,8 +30,8 @@ export function effectOf(
 ): Effect | 'none' | 'replaced' | 'unknown' {
   const { lastCount } = item
   const id = countIdOf(item)
-  // Publishing a draft shortens the id.
-  const isLatest = (some: string): boolean => id === some || id === withoutAwaited(some)
+  // Publishing a draft shortens an id that 0.5.0 has stored.
+  const isLatest = (some: string): boolean => id === some || id === formerIdWithoutDoubts(some)
   if (count === undefined || before.count === undefined || id === before.count.id) return 'none'
   if (id === earlier?.id) return earlier
   if (!isLatest(count.id)) return isLatest(before.count.id) ? 'none' : 'replaced'
@@ -90,9 +90,12 @@ function guess(counting: Counting, item: OwnItem): Undoing {
 }
 
 function takingBack(added: number, { before }: Counting, item: OwnItem): Undoing {
-  const id = before.count?.id ?? countIdOf(item)
-  const { quantity, warehouse } = item
-  if (added === 0) return { count: { id }, warnings: [] }
-  const isShort = added > Math.min(quantity, warehouse)
-  return { count: { id, change: -added, mayOwe: true }, warnings: isShort ? ['short'] : [] }
+  // A record of 0.5.0 has no `imported`. The marketplace then finds it in the id.
+  const { id = countIdOf(item), imported } = before.count ?? {}
+  if (added === 0) return { count: { id, imported }, warnings: [] }
+  const isShort = added > Math.min(item.quantity, item.warehouse)
+  return {
+    count: { id, imported, change: -added, mayOwe: true },
+    warnings: isShort ? ['short'] : [],
+  }
 }

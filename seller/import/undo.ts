@@ -1,7 +1,7 @@
 /** Takes back the edits of an import. What has changed again since then stays as it is. */
 import type { BatchEdit, ItemEdit, CatalogueItem as OwnItem, SellerClient } from '../api.ts'
 import { listingNameOf } from './plan/compare.ts'
-import { countIdIfDepleted } from './plan/stock.ts'
+import { countOf } from './plan/stock.ts'
 import type { Plan, PlannedEdit } from './plan/types.ts'
 import { sendEdits } from './send.ts'
 import {
@@ -16,10 +16,7 @@ import {
  * An edit, what it replaces, and the item's version before it. It is plain JSON, and can be kept
  * before the edit is sent.
  */
-export type Reversal = PlannedEdit & { readonly before: ItemEdit } & Omit<
-    Counting,
-    'edit' | 'before'
-  >
+export type Reversal = PlannedEdit & Counting & { readonly before: ItemEdit }
 
 type Field = Exclude<keyof ItemEdit, 'count'>
 
@@ -61,7 +58,8 @@ export function reversalsOf(
     const matters = first || differing.has(planned.edit.id) || planned.edit.count?.change
     if (item === undefined || !matters) continue
     const values = fieldsOf(planned.edit).map((field) => [field, valueIn(item, field)])
-    const count = planned.edit.count && { id: countIdOf(item), units: item.warehouse }
+    const { warehouse: units, imported } = item
+    const count = planned.edit.count && { id: countIdOf(item), units, imported }
     const before = { ...Object.fromEntries(values), count }
     const reversal = { ...planned, before, version: item.version }
     reversals.set(item.id, first ? joined(first, reversal, item) : reversal)
@@ -96,9 +94,11 @@ function joinedCounts(first: Reversal, second: Reversal, item: OwnItem) {
  */
 export function draftingEdits(added: readonly OwnItem[]): PlannedEdit[] {
   return added.flatMap((item) => {
-    const id = countIdIfDepleted(item)
-    if (id === undefined) return []
-    return { line: 0, reach: 1, edit: { id: item.id, isDraft: true, count: { id } } }
+    const { imported } = item
+    if (!imported || item.quantity >= (imported.quantities.at(-1) ?? 0)) return []
+    const doubts = imported.doubts.length > 0 ? imported.doubts : ['quantity' as const]
+    const count = countOf(item, 'undo', { ...imported, doubts })
+    return { line: 0, reach: 1, edit: { id: item.id, isDraft: true, count } }
   })
 }
 

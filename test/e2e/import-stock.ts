@@ -28,7 +28,7 @@ export function importedStockTests(cluster: () => TestCluster): void {
         await until(async () => (await ordersOf()).length === 1, 'the order')
         return (await ordersOf())[0]?.id ?? 0
       },
-      async preview(figure: number, subtractsOpenUnits = false) {
+      async preview(figure: number, subtractsOpenUnits?: boolean) {
         const own = await listOwnItems(seller)
         const options = { openUnits: await listOpenUnits(seller), subtractsOpenUnits }
         const planned = await plan(`SKU,On hand\nLAMP,${figure}`, own, options)
@@ -48,7 +48,7 @@ export function importedStockTests(cluster: () => TestCluster): void {
     await sell(2)
     await send()
     await sell(3)
-    expect(await stock()).toMatchObject({ quantity: 47, lastCount: { added: 42 } })
+    expect(await stock()).toMatchObject({ quantity: 45, lastCount: { added: 40 } })
     await undo()
     await undo()
     expect(await stock()).toMatchObject({ quantity: 5 })
@@ -65,16 +65,16 @@ export function importedStockTests(cluster: () => TestCluster): void {
     expect(await stock()).toMatchObject({ quantity: 1, owed: 0 })
   })
 
-  it('names the units that open orders need, and subtracts them once [I23]', async () => {
+  it('subtracts the units of open orders until she answers, and gives them back once [I23]', async () => {
     const { seller, itemId, sell, preview, stock } = await shopWith(5)
     const order = await sell(2)
     await seller.shipOrder(order, { lines: [{ itemId, quantity: 1 }] })
     const first = await preview(4)
     await first.send()
-    expect([first.needed, await stock()]).toMatchObject([[{ needed: 1 }], { quantity: 4 }])
-    await (await preview(4, true)).send()
+    expect([first.needed, await stock()]).toMatchObject([[{ needed: 1 }], { quantity: 3 }])
+    await (await preview(4, false)).send()
     await seller.shipOrder(order)
-    for (const subtracts of [true, false]) await (await preview(4, subtracts)).send()
-    expect(await stock()).toMatchObject({ quantity: 3 })
+    for (const subtracts of [false, undefined]) await (await preview(4, subtracts)).send()
+    expect(await stock()).toMatchObject({ quantity: 4 })
   })
 }

@@ -198,15 +198,34 @@ export function importTests(cluster: () => TestCluster): void {
   const offersOf = async (seller: SellerClient) =>
     (await listOwnItems(seller)).map(({ price, quantity }) => [price.amount, quantity])
 
-  it("applies a script's large change of price, and warns of it [I23]", async () => {
+  it("keeps the price until a flag confirms a script's large change [I22]", async () => {
     const seller = await logIn()
     await run(shelf)
-    const { status, stderr } = await run('SKU,Price\nJ,1100\nB,29', '--update')
-    expect([status, stderr]).toEqual([0, expect.stringMatching(/Tin Jug.*11\.00.*1,?100\.00/)])
-    expect(await offersOf(seller)).toEqual([
-      [110_000, 5],
-      [2_900, 5],
-    ])
+    const list = 'SKU,Price\nJ,1100\nB,29'
+    const { status, stderr } = await run(list, '--update')
+    expect([status, stderr]).toEqual([2, expect.stringMatching(/11\.00.*1,?100\.00.*--confirm-p/s)])
+    expect((await offersOf(seller)).flat()).toEqual([1_100, 5, 2_900, 5])
+    expect((await run(list, '--update', '--confirm-prices')).status).toBe(0)
+    expect((await offersOf(seller)).flat()).toEqual([110_000, 5, 2_900, 5])
+  })
+
+  it("applies a script's lower count until flags answer, and a refill once [I23]", async () => {
+    const seller = await logIn()
+    await run(shelf)
+    const sellJugs = async (units: number) => sell((await listOwnItems(seller))[0], units)
+    const jugsAfter = async (...flags: string[]) => {
+      const { status, stderr } = await run(shelf.replace('11.00', '11.50'), '--update', ...flags)
+      return [(await offersOf(seller))[0]?.[1], status, stderr.match(/(?<=add )--[a-z-]+/g)]
+    }
+    await sellJugs(5)
+    const aboutOrders = ['--subtract-open-orders', '--no-subtract-open-orders']
+    expect(await jugsAfter()).toEqual([0, 2, ['--new-count', '--no-new-count', ...aboutOrders]])
+    expect(await jugsAfter('--new-count')).toEqual([0, 2, aboutOrders])
+    const answers = ['--new-count', '--no-subtract-open-orders']
+    expect(await jugsAfter(...answers)).toEqual([5, 0, null])
+    await sellJugs(1)
+    expect(await jugsAfter(...answers)).toEqual([4, 0, ['--count-again']])
+    expect(await jugsAfter(...answers, '--count-again')).toEqual([5, 0, null])
   })
 
   it('asks a person about large changes and open orders', needs(pseudoTerminal), async () => {
@@ -227,7 +246,7 @@ export function importTests(cluster: () => TestCluster): void {
       return terminal.ended()
     }
     const aboutPrices = /Tin Jug.*11\.00.*0\.11[\s\S]*prices right\?/
-    expect(await answer([aboutPrices, '\r'], [/need 2 units[\s\S]*Subtract/, 'y\r'])).toBe(2)
+    expect(await answer([aboutPrices, '\r'], [/include 2 units[\s\S]*not left\?/, 'y\r'])).toBe(2)
     expect(await offersOf(seller)).toEqual([
       [1_100, 5],
       [2_900, 7],
@@ -256,8 +275,10 @@ export function importTests(cluster: () => TestCluster): void {
 
     const other = await logIn()
     await run(text, '--pictures')
-    const goods = ({ id, sellerId, createdAt, version, handle, listing, ...rest }: CatalogueItem) =>
-      rest
+    const goods = (item: CatalogueItem) => {
+      const { id, sellerId, createdAt, version, handle, listing, countId, imported, ...rest } = item
+      return rest
+    }
     expect((await listOwnItems(other)).map(goods)).toEqual(exported.map(goods))
     expect((await command(cluster(), 'seller', 'logout')).status).toBe(0)
     expect((await command(cluster(), 'seller', 'export', `${path}.2`)).status).not.toBe(0)

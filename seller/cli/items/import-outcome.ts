@@ -4,7 +4,7 @@ import { oneLine, styled } from '../../../platform/terminal/style.ts'
 import { printResult, say } from '../../../roles/cli/output.ts'
 import type { PlanOptions } from '../../import/plan/types.ts'
 import type { Question } from '../../import/read/catalogue.ts'
-import type { Outcome } from '../../import/run.ts'
+import { hasOpenDoubts, type Outcome } from '../../import/run.ts'
 import {
   countDiffering,
   decisionsOf,
@@ -13,9 +13,10 @@ import {
   type Finding,
   gapsOf,
   mayBeIgnored,
-  neededOf,
   problemsToShow,
   recognised,
+  type StockQuestion,
+  stockQuestionsOf,
   withSample,
 } from '../../import/summary.ts'
 
@@ -47,9 +48,8 @@ function saySummary(outcome: Outcome, circumstances: Circumstances): void {
   say(oneLine(`${path}: ${recognised(outcome)}.`))
   sayGaps(outcome, circumstances)
   const decisions = decisionsOf(outcome)
-  const needed = neededOf(outcome)
-  const isNeededOpen = needed && circumstances.options.subtractsOpenUnits === undefined
-  if (decisions.length > 0 || isNeededOpen) sayHeading('To decide')
+  const ofStock = stockQuestionsOf(outcome)
+  if (decisions.length > 0 || hasOpenDoubts(outcome)) sayHeading('To decide')
   for (const { question, confirms, ...finding } of decisions) {
     sayFinding(finding, '  ')
     if (question !== undefined) sayAnswers(question, outcome, circumstances)
@@ -57,26 +57,36 @@ function saySummary(outcome: Outcome, circumstances: Circumstances): void {
       say(`  If that is right, add: --confirm-prices${publishing(outcome, circumstances)}`)
     }
   }
-  if (isNeededOpen) {
-    sayFinding(needed, '  ')
-    say('  To subtract them, repeat the command and add: --subtract-open-orders')
-  }
+  for (const one of ofStock) if (one.isOpen) sayStock(one, circumstances)
   if (outcome.drafts > 0 && outcome.doubts.length > 0) {
     say('  To sell a draft, check its price and quantity, and then: ./agora seller publish ID')
   }
   const differences = differencesOf(outcome)
   if (differences.length > 0) sayHeading(update ? 'Updates' : 'Differences, not taken over')
   for (const finding of differences) sayFinding(finding, '  ')
-  if (needed && !isNeededOpen) {
-    sayHeading('Open orders')
-    sayFinding(needed, '  ')
-  }
+  const settled = ofStock.filter(({ isOpen }) => !isOpen)
+  if (settled.length > 0) sayHeading('Stock')
+  for (const one of settled) sayStock(one, circumstances)
   sayHeading('Details')
   for (const { title, findings } of detailsOf(outcome)) {
     say(`  ${title}`)
     for (const finding of findings) sayFinding(finding, '    ')
   }
   say('')
+}
+
+const stockFlags: Record<StockQuestion['option'], string> = {
+  isNewCount: 'If so, add --new-count. If not, add --no-new-count.',
+  countsAgain: 'If it is a new count, add --count-again.',
+  subtractsOpenUnits: 'If so, add --subtract-open-orders. If not, add --no-subtract-open-orders.',
+}
+
+function sayStock(finding: StockQuestion, { options, dryRun }: Circumstances): void {
+  const { option, question, isOpen } = finding
+  sayFinding(finding, '  ')
+  // A lower count is taken without an answer, and a later one changes nothing.
+  if (options[option] !== undefined || (option === 'isNewCount' && !isOpen && !dryRun)) return
+  say(`  ${question}\n    ${stockFlags[option]}`)
 }
 
 const CATEGORIES_SHOWN_MAX = 10
@@ -176,7 +186,7 @@ function countsText(outcome: Outcome, { dryRun, update }: Circumstances): string
 
 function* advice(outcome: Outcome, circumstances: Circumstances): Generator<string> {
   const { update, picturesLeft } = circumstances
-  if (outcome.doubts.length > 0) yield 'Some values are in doubt. See "To decide" above.'
+  if (hasOpenDoubts(outcome)) yield 'Some values are in doubt. See "To decide" above.'
   if (!update && outcome.differences.length > 0) {
     yield `The file differs for ${counted(countDiffering(outcome), 'item')}. To take that over, add --update.`
   }

@@ -10,11 +10,11 @@ import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../../api.ts'
-import { listOpenUnits } from '../../import/open-units.ts'
+import { readShop, withEditsSince } from '../../import/open-units.ts'
 import { createPictureLoader } from '../../import/pictures/load.ts'
 import { countToLoad, sendPictures } from '../../import/pictures/send.ts'
 import { planImport } from '../../import/plan/plan.ts'
-import type { Plan, PlanOptions } from '../../import/plan/types.ts'
+import type { Plan } from '../../import/plan/types.ts'
 import {
   type Catalogue,
   type CatalogueFile,
@@ -26,17 +26,11 @@ import {
   UnreadableFile,
 } from '../../import/read/catalogue.ts'
 import { readCatalogue } from '../../import/read/read.ts'
-import { ImportRun, listOwnItems } from '../../import/run.ts'
+import { hasOpenDoubts, ImportRun } from '../../import/run.ts'
 import { marketOf } from './export.ts'
 import type { Context } from './flags.ts'
 import { sayIfHeldBack } from './held-back.ts'
-import {
-  type AnswerFlags,
-  type Answers,
-  addAnswerFlags,
-  answersFrom,
-  askAtTerminal,
-} from './import-answers.ts'
+import { type AnswerFlags, addAnswerFlags, answersFrom, askAtTerminal } from './import-answers.ts'
 import { printOutcome, sayProblems } from './import-outcome.ts'
 
 type Flags = Pick<ReadOptions, 'map' | 'decimalMark' | 'sheet'> &
@@ -57,8 +51,9 @@ or a table in CSV, TSV or xlsx that has at least a name and a price:
 
 A list with only SKUs and prices or quantities changes just those, with --update.
 Where a price or a quantity is in doubt, a new item becomes a draft, and one
-that you have keeps its value. A large change of price is asked about at a
-terminal. Elsewhere it applies, with a warning.
+that you have keeps its value. Where a count may be an old one, or may include
+open orders, the lower count applies. A terminal asks. Elsewhere the exit code
+is 2 until a flag answers.
 
 A file may have ${FILE_BYTES_MAX / 2 ** 20} MiB and ${ROWS_MAX.toLocaleString('en')} rows. - is standard input.
 
@@ -121,16 +116,17 @@ async function importFile(path: string, flags: Flags, context: Context): Promise
   )
   const isAtTerminal = process.stdin.isTTY === true && process.stderr.isTTY === true
   const asks = isAtTerminal && !context.json && !dryRun && path !== '-'
-  const planWith = (answers: Answers): Promise<Planned> =>
-    during(
-      () => 'Reading your items',
-      () => planNow(catalogue, { ...market, ...answers, update, publish, asks }, client),
-    )
-  const first = await planWith(given)
-  const answered =
-    asks && (await askAtTerminal(new ImportRun(catalogue, first.plan).pretend(), given))
-  // An answer may take minutes, and the shop goes on selling.
-  const { plan, own, options } = answered ? await planWith(answered) : first
+  const hasCounts = [...catalogue.items, ...catalogue.updates].some(
+    ({ quantity }) => quantity !== undefined,
+  )
+  const shop = () => readShop(client, update && hasCounts)
+  const load = () => during(() => 'Reading your items', shop)
+  const [wished, seen] = [{ ...market, ...given, update, publish }, await load()]
+  const first = planImport(catalogue, seen.own, { ...wished, openUnits: seen.openUnits })
+  const answered = asks && (await askAtTerminal(new ImportRun(catalogue, first).pretend(), given))
+  const { own, openUnits } = answered ? withEditsSince(seen, await load()) : seen
+  const options = { ...wished, ...answered, openUnits }
+  const plan = answered ? planImport(catalogue, own, options) : first
   const run = new ImportRun(catalogue, plan)
   const done = () => `${run.sent} of ${run.total} items`
   try {
@@ -149,9 +145,9 @@ async function importFile(path: string, flags: Flags, context: Context): Promise
   const picturesLeft = flags.pictures ? 0 : countToLoad(plan.galleries)
   printOutcome(context, run.outcome, { path, dryRun, update, picturesLeft, options })
   await sayIfHeldBack(context)
-  const { invalid, doubts, pictures } = run.outcome
+  const { invalid, pictures } = run.outcome
   // Sets the exit code, and prints nothing more.
-  if (invalid > 0 || doubts.length > 0 || pictures?.problems.length) {
+  if (invalid > 0 || hasOpenDoubts(run.outcome) || pictures?.problems.length) {
     throw new CommanderError(1, 'import.problems', '')
   }
 }
@@ -163,22 +159,6 @@ export function fileAt(path: string): CatalogueFile {
   const name = basename(path)
   if (about.isFile()) return { name, size: about.size, stream: () => createReadStream(path) }
   return { name, stream: () => Readable.from(piecesOfFile(path, FILE_BYTES_MAX)) }
-}
-
-type Planned = { readonly plan: Plan; readonly own: OwnItem[]; readonly options: PlanOptions }
-
-async function planNow(
-  catalogue: Catalogue,
-  options: PlanOptions,
-  client: SellerClient,
-): Promise<Planned> {
-  const own = await listOwnItems(client)
-  const hasCounts = [...catalogue.items, ...catalogue.updates].some(
-    ({ quantity }) => quantity !== undefined,
-  )
-  const setsStock = options.update && hasCounts && own.length > 0
-  const openUnits = setsStock ? await listOpenUnits(client) : undefined
-  return { plan: planImport(catalogue, own, { ...options, openUnits }), own, options }
 }
 
 async function read(file: CatalogueFile, options: ReadOptions): Promise<Catalogue> {

@@ -34,14 +34,8 @@ describe('a plus sign', () => {
     ],
     ['an export', exported(items).replace('8.00', '+2.00').replace(',10,', ',+3,'), {}],
   ] as const)('puts its column in doubt in %s', async (_, text, options) => {
-    for (const asks of [true, false]) {
-      const planned = await plan(text, items, {
-        ...options,
-        asks,
-        confirmed: ['jump', 'one price'],
-      })
-      expect([planned.changes, doubtsIn(planned)]).toEqual([[], all])
-    }
+    const planned = await plan(text, items, { ...options, confirmed: ['jump', 'one price'] })
+    expect([planned.changes, doubtsIn(planned)]).toEqual([[], all])
   })
 
   it.each(["'+2", '＋2', '$+2', '+$2', '+ 2', '="+2"', '=+2', '+10%', '±2', '+/-2'])(
@@ -63,7 +57,7 @@ describe('a plus sign', () => {
   it('at the end is a lower bound, which will do for stock only', async () => {
     const planned = await plan('SKU,Price,Stock\nW,9+,20+\nL,4,', items)
     expect(doubtsIn(planned)).toEqual(['Whisk price'])
-    expect(planned.changes).toMatchObject([{ count: { units: 20 } }, { price: usd(400) }])
+    expect(planned.changes).toMatchObject([{ count: { change: 10 } }, { price: usd(400) }])
     expect(planned.changes[0]?.price).toBeUndefined()
   })
 })
@@ -103,7 +97,7 @@ describe('changes whose plus signs a spreadsheet has dropped', () => {
 
   it('look like oversold stock beside other counts, which applies with a warning', async () => {
     const planned = await plan('SKU,Stock\nW,3\nL,-4', items)
-    expect(planned.changes).toMatchObject([{ count: { units: 3 } }, { count: { units: 0 } }])
+    expect(planned.changes).toMatchObject([{ count: { change: -7 } }, { count: { change: -10 } }])
     expect([planned.doubts, warningsIn(planned)]).toEqual([[], ['-4']])
   })
 })

@@ -2,20 +2,16 @@
 import { formatMoney } from '../../../common/money.ts'
 import type { CatalogueItem as OwnItem } from '../../api.ts'
 import type { Doubt, Update } from '../read/catalogue.ts'
-import { excerpt } from '../read/report.ts'
 import { awaitedBy } from './stock.ts'
 import type { Plan, PlanOptions } from './types.ts'
 
 /** A slipped decimal mark is a factor of 10. Five also catches it if the price has changed, too. */
 const JUMP_FACTOR = 5
-const jumpCause = `the price in the file is at least ${JUMP_FACTOR} times as high or as low as before`
 const jump: Doubt = {
   field: 'price',
-  message: `${jumpCause}. Confirm it, or correct the file`,
+  message: `the price in the file is at least ${JUMP_FACTOR} times as high or as low as before. Confirm it, or correct the file`,
   confirms: 'jump',
 }
-const jumpWarning = `${jumpCause}, and is taken. Check it`
-const onePriceWarning = 'the file has one price for all variants. Check whether some cost more'
 
 export const isInDoubt = ({ doubts = [] }: Update, field: Doubt['field']): boolean =>
   doubts.some((doubt) => doubt.field === field)
@@ -23,30 +19,17 @@ export const isInDoubt = ({ doubts = [] }: Update, field: Doubt['field']): boole
 /** `item` is undefined if the line makes a new one. */
 type Subject = { readonly name: string; readonly item: OwnItem | undefined }
 
-/** Returns the line with the doubts that stand. Adds those to `plan`, and the warnings, too. */
+/** Returns the line with the doubts that stand. Adds those to `plan`. */
 export function planDoubts<Line extends Update>(
   line: Line,
   { name, item }: Subject,
   options: PlanOptions,
   plan: Plan,
 ): Line {
-  const { asks, confirmed = [] } = options
-  const open = (line.doubts ?? []).filter((doubt) => stands(doubt, line, item, options))
-  const doubts = open.filter(({ isOnlyIfAsked }) => asks || !isOnlyIfAsked)
-  const warn = (message: string, value: string): void => {
-    const last = plan.notes.at(-1)
-    // The variants of one row share a warning.
-    if (last?.line === line.line && last.value === value) return
-    plan.notes.push({ kind: 'decide', field: 'price', line: line.line, message, value })
-  }
-  if (doubts.length < open.length) warn(onePriceWarning, excerpt(line.name ?? name))
-
-  if (options.update && !confirmed.includes('jump') && isJump(line, item)) {
-    const ofPrice = doubts.filter(({ field }) => field === 'price')
-    if (asks && ofPrice.every(({ confirms }) => confirms)) doubts.push(jump)
-    else if (ofPrice.length === 0) {
-      warn(jumpWarning, `${excerpt(name)}: ${pricesText(line, item, options)}`)
-    }
+  const doubts = (line.doubts ?? []).filter((doubt) => stands(doubt, line, item, options))
+  const isRead = doubts.every(({ field, confirms }) => field !== 'price' || confirms)
+  if (options.update && isRead && !options.confirmed?.includes('jump') && isJump(line, item)) {
+    doubts.push(jump)
   }
 
   const effect = isNew(item) ? 'draft' : 'kept'
@@ -58,15 +41,11 @@ export function planDoubts<Line extends Update>(
 }
 
 /**
- * Whether the seller has given each variant its price, because the file cannot. A person's
+ * Whether the seller has given each variant its price, because the file cannot. A
  * confirmation is for the whole file, and must not make these prices equal again.
  */
-export function keepsOwnPrices(
-  { doubts = [] }: Update,
-  variants: readonly OwnItem[],
-  { asks }: PlanOptions,
-): boolean {
-  if (!asks || !doubts.some(({ confirms }) => confirms === 'one price')) return false
+export function keepsOwnPrices({ doubts = [] }: Update, variants: readonly OwnItem[]): boolean {
+  if (!doubts.some(({ confirms }) => confirms === 'one price')) return false
   return new Set(variants.map(({ price }) => price.amount)).size > 1
 }
 
@@ -78,14 +57,14 @@ function stands(
   { isOnlyForNew, isOnlyIfLower, confirms }: Doubt,
   { price }: Update,
   item: OwnItem | undefined,
-  { asks, confirmed = [] }: PlanOptions,
+  { confirmed = [] }: PlanOptions,
 ): boolean {
   if (isOnlyForNew) return isNew(item)
   if (isOnlyIfLower) return item !== undefined && price !== undefined && price < item.price.amount
   if (confirms === undefined) return true
   if (price === undefined) return false
-  // The seller has accepted this price before. A script still hears of the doubt by its exit code.
-  const isSettled = asks && !isNew(item) && price === item?.price.amount
+  // The seller has accepted this price before.
+  const isSettled = !isNew(item) && price === item?.price.amount
   return !isSettled && !confirmed.includes(confirms)
 }
 

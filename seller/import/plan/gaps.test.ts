@@ -88,7 +88,8 @@ describe('what a file leaves open', () => {
   })
 
   it('stocks a draft whose doubtful count is ignored, or says that it stays one', async () => {
-    const items = [own(1, 'Mocha', { sku: 'M', isDraft: true, countId: '10 quantity?' })]
+    const imported = { quantities: [10], doubts: ['quantity' as const] }
+    const items = [own(1, 'Mocha', { sku: 'M', isDraft: true, imported })]
     const text = 'name,sku,price\nMocha,M,12'
     const unanswered = await plan(text, items, { publish: true })
     expect([unanswered.changes, unanswered.notes.filter(({ kind }) => kind === 'decide')]).toEqual([
@@ -96,7 +97,7 @@ describe('what a file leaves open', () => {
       [expect.objectContaining({ message: expect.stringContaining('still a draft') })],
     ])
     const { changes } = await plan(text, items, { publish: true, defaultQuantity: 4 })
-    expect(changes).toMatchObject([{ isDraft: false, count: { units: 4 } }])
+    expect(changes).toMatchObject([{ isDraft: false, count: { change: -6 } }])
   })
 
   it('asks once for a category that stands among other facets', async () => {
@@ -119,8 +120,8 @@ vase,Vase,Title,Default Title,12.00,shopify,0`
     const first = await plan(text, [], { defaultQuantity: 40 })
     expect(first.added.map(({ quantity }) => quantity)).toEqual([40, 0])
     expect(first.notes.filter(({ kind }) => kind === 'decide')).toEqual([])
-    const { countId } = first.added[0] ?? {}
-    const print = own(1, 'Print', { handle: 'print', quantity: 38, warehouse: 38, countId })
+    const { imported } = first.added[0] ?? {}
+    const print = own(1, 'Print', { handle: 'print', quantity: 38, warehouse: 38, imported })
     expect((await plan(text, [print], { defaultQuantity: 40 })).changes).toEqual([])
   })
 

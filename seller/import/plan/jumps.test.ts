@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { CatalogueItem as OwnItem } from '../../api.ts'
+import type { DoubtField } from '../../../common/listings.ts'
 import { exported, own, plan, usd } from './testing.ts'
 
 const items = [
@@ -20,8 +20,8 @@ describe.each([
     exported(items).replace('8.00', '850').replace('11.50', '1.15').replace('20.00', '21'),
   ],
 ])('a price that jumps in %s', (_, text) => {
-  it('waits for a person, while the other prices apply', async () => {
-    const planned = await plan(text, items, { asks: true })
+  it('waits for an answer, while the other prices apply', async () => {
+    const planned = await plan(text, items)
     expect(pricesIn(planned)).toEqual([2_100])
     expect(planned.doubts).toMatchObject([
       { name: 'Whisk', confirms: 'jump', effect: 'kept', values: '8.00 USD → 850.00 USD' },
@@ -31,22 +31,13 @@ describe.each([
   })
 
   it('applies once it is confirmed', async () => {
-    const planned = await plan(text, items, { asks: true, confirmed: ['jump'] })
+    const planned = await plan(text, items, { confirmed: ['jump'] })
     expect(pricesIn(planned)).toEqual([85_000, 115, 2_100])
     expect([planned.doubts, warningsIn(planned)]).toEqual([[], []])
   })
 
-  it('applies for a script, with a warning', async () => {
-    const planned = await plan(text, items)
-    expect([pricesIn(planned), planned.doubts]).toEqual([[85_000, 115, 2_100], []])
-    expect(warningsIn(planned)).toEqual([
-      'Whisk: 8.00 USD → 850.00 USD',
-      'Ladle: 11.50 USD → 1.15 USD',
-    ])
-  })
-
-  it.each([true, false])('is only a difference without an update (asks: %s)', async (asks) => {
-    const planned = await plan(text, items, { asks, update: false })
+  it('is only a difference without an update', async () => {
+    const planned = await plan(text, items, { update: false })
     expect([planned.doubts, warningsIn(planned), planned.differences.length]).toEqual([[], [], 3])
   })
 })
@@ -58,32 +49,29 @@ it.each([
   ['99.99', 0],
   ['100', 1],
 ])('from 20.00 to %s raises %i questions', async (price, count) => {
-  expect((await plan(`sku,price\nS,${price}`, items, { asks: true })).doubts).toHaveLength(count)
+  expect((await plan(`sku,price\nS,${price}`, items)).doubts).toHaveLength(count)
 })
 
 it('a jump does not hold back the count of its row', async () => {
-  const { changes } = await plan('sku,price,quantity\nW,800,4', items, { asks: true })
-  expect(changes).toMatchObject([{ count: { units: 4 } }])
+  const { changes } = await plan('sku,price,quantity\nW,800,4', items)
+  expect(changes).toMatchObject([{ count: { change: -6 } }])
   expect(changes[0]?.price).toBeUndefined()
 })
 
 it('only a draft that waits for its price may jump unasked', async () => {
-  const published = (draft: Partial<OwnItem>) =>
-    plan('sku,price,quantity\nW,64,10', [own(1, 'Whisk', { sku: 'W', isDraft: true, ...draft })], {
-      asks: true,
-      publish: true,
-    })
-  expect((await published({ countId: '10 price?' })).changes).toMatchObject([
-    { price: usd(6_400), isDraft: false },
-  ])
-  for (const countId of ['10 quantity?', '10']) {
-    const { changes, doubts } = await published({ countId })
-    expect([changes, doubts]).toMatchObject([[], [{ confirms: 'jump' }]])
+  const published = (...doubts: DoubtField[]) => {
+    const draft = { sku: 'W', isDraft: true as const, imported: { quantities: [10], doubts } }
+    return plan('sku,price,quantity\nW,64,10', [own(1, 'Whisk', draft)], { publish: true })
+  }
+  expect((await published('price')).changes).toMatchObject([{ price: usd(6_400), isDraft: false }])
+  for (const planned of [await published('quantity'), await published()]) {
+    expect([pricesIn(planned), planned.differences]).toEqual([[], []])
+    expect(planned.doubts).toMatchObject([{ confirms: 'jump' }])
   }
 })
 
-it.each([true, false])('a price in doubt is not called a jump, too (asks: %s)', async (asks) => {
-  const planned = await plan('SKU,Price,Web price\nW,800,9', items, { asks })
+it('a price in doubt is not called a jump, too', async () => {
+  const planned = await plan('SKU,Price,Web price\nW,800,9', items)
   expect(planned.doubts.map(({ confirms }) => confirms)).toEqual([undefined])
   expect([pricesIn(planned), warningsIn(planned)]).toEqual([[], []])
 })

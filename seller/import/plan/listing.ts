@@ -1,6 +1,6 @@
 /** Plans the import of one listing, or of one single item. */
 import { withDetails } from '../../../common/item-details.ts'
-import { VARIANTS_MAX, variantName } from '../../../common/listings.ts'
+import { doubtFields, VARIANTS_MAX, variantName } from '../../../common/listings.ts'
 import { plural } from '../../../common/plural.ts'
 import type { ItemEdit, ItemRequest, CatalogueItem as OwnItem } from '../../api.ts'
 import type { CatalogueItem as Line } from '../read/catalogue.ts'
@@ -10,13 +10,13 @@ import { isInDoubt, keepsOwnPrices, planDoubts } from './doubts.ts'
 import type { Answers } from './gaps.ts'
 import { derivedHandle, folded, lacksIdentity, type Matches } from './match.ts'
 import { planOffer } from './offer.ts'
-import { awaitedBy, countIdOfDraft } from './stock.ts'
-import type { NewItem, Plan, PlannedEdit, PlanOptions } from './types.ts'
+import { awaitedBy } from './stock.ts'
+import type { FileOptions, NewItem, Plan, PlannedEdit } from './types.ts'
 
 type Context = Matches & {
   readonly lineOf: ReadonlyMap<OwnItem, Line>
   readonly answers: Answers
-  readonly options: PlanOptions & { readonly defaultCategory: number }
+  readonly options: FileOptions & { readonly defaultCategory: number }
   /** Those of the seller and of the file, and those that were derived so far. */
   readonly handles: Set<string | undefined>
   /** The seller's items that no line means, by the folded name of their listing. */
@@ -76,7 +76,7 @@ function planChanges(lines: Lines, anchor: OwnItem, size: number, context: Conte
   const head = { ...lines[0], category: context.answers.categoryOf(lines[0], anchor) }
   add(head, anchor, listingNameOf(anchor), sharedChanges(head, anchor, options), size)
   const variants = lines.flatMap((line) => itemOf.get(line) ?? [])
-  const keepsPrices = keepsOwnPrices(head, variants, options)
+  const keepsPrices = keepsOwnPrices(head, variants)
   if (keepsPrices) {
     const message = 'your variants keep their prices, because the file has only one for all'
     plan.notes.push({ kind: 'kept', line: head.line, message, value: excerpt(head.name) })
@@ -165,8 +165,7 @@ function requestOf(line: Line, { options: market, handles, answers }: Context): 
   const { name, sku, options, keywords = [], condition = 'new', doubts } = line
   const quantity =
     answers.quantityOf(line) ?? line.quantity ?? (isInDoubt(line, 'quantity') ? 0 : 1)
-  // The item remembers the file's own figure, so that the next file does not apply it as a count.
-  const inFile = line.quantity ?? quantity
+  const awaited = line.isDraft ? [] : doubtFields.filter((field) => isInDoubt(line, field))
   const handle = lacksIdentity(line) ? takeHandle(derivedHandle(line), handles) : line.handle
   return {
     name,
@@ -179,10 +178,9 @@ function requestOf(line: Line, { options: market, handles, answers }: Context): 
     ...(sku && { sku }),
     ...(handle && { handle }),
     ...(options.length > 0 && { options }),
-    ...(inFile !== quantity && { countId: String(inFile) }),
-    ...(line.isDraft
-      ? { isDraft: true }
-      : doubts && { isDraft: true, countId: countIdOfDraft(inFile, doubts) }),
+    ...((line.isDraft || doubts) && { isDraft: true }),
+    countId: market.file,
+    imported: { file: market.file, quantities: [quantity], doubts: awaited },
   }
 }
 

@@ -25,8 +25,8 @@ it.each([
   ['with one SKU', 'S1', ''],
 ])('leaves no draft behind once the column is an option, %s', async (_, one, other) => {
   const file = `Name,SKU,Price,Scent\nSoap,${one},4,Rose\nSoap,${other},5,Pine`
-  const drafts = (await plan(file)).added.map(({ name, sku, handle, price, countId }, at) =>
-    own(at, name, { price, isDraft: true, ...(sku ? { sku } : { handle }), countId }),
+  const drafts = (await plan(file)).added.map(({ name, sku, handle, price, imported }, at) =>
+    own(at, name, { price, isDraft: true, ...(sku ? { sku } : { handle }), imported }),
   )
   const { added, changes } = await plan(file, drafts, { map: { Scent: 'option' }, publish: true })
   expect(changes).toMatchObject(drafts.map(({ id }) => ({ id, handle: 'soap', isDraft: false })))

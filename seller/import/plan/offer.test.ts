@@ -5,6 +5,7 @@ import { exported, own, plan, usd } from './testing.ts'
 
 const twoPrices = 'name,sku,Unit Price,Selling Price,quantity\nMug,M,15,19,20'
 const answer = { map: { 'Unit Price': 'price' } } as const
+const changing = (change: number) => expect.objectContaining({ change })
 const mug = own(1, 'Mug', { sku: 'M' })
 
 /** The items that an import of this file makes. */
@@ -12,7 +13,6 @@ async function imported(text: string): Promise<OwnItem[]> {
   const { added } = await plan(text)
   return added.map(({ keywords: _, options, quantity, ...item }, at) =>
     own(at + 1, item.name, {
-      countId: String(quantity),
       ...(item as Partial<OwnItem>),
       ...(options && { options: [...options], listing: { id: '1', name: item.name } }),
       quantity,
@@ -36,7 +36,7 @@ describe('a doubt', () => {
 
   it('leaves an item that the seller has on sale, with its own value', async () => {
     const { changes, outcome } = await plan(twoPrices, [mug])
-    expect(changes).toEqual([{ id: '3-1', count: { id: '20', units: 20 } }])
+    expect(changes).toEqual([{ id: '3-1', count: changing(10) }])
     expect(decisionsOf(outcome)[0]?.text).toMatch(/^1 item keeps its price/)
     const twoStocks = 'name,sku,price,Stock Leeds,Stock York\nMug,M,15,2,3'
     expect((await plan(twoStocks, [mug])).changes).toEqual([{ id: '3-1', price: usd(1_500) }])
@@ -51,7 +51,7 @@ describe('a doubt', () => {
     async (column, cell, other) => {
       const text = `name,price,quantity,sku,${column}\nMug,15,0,M,${cell}\nJar,3,1,J,${other}`
       const { changes, doubts } = await plan(text, [mug])
-      expect(changes).toMatchObject([{ price: usd(1_500), count: { units: 0 } }])
+      expect(changes).toMatchObject([{ price: usd(1_500), count: { change: -10 } }])
       expect(doubts).toEqual([])
       const items = await imported(text)
       expect(items[0]?.isDraft).toBe(true)
@@ -107,13 +107,14 @@ it('names an item that is archived in the file, and on sale here', async () => {
 describe('a draft', () => {
   it('of an import goes on sale with the answer, but only when told to', async () => {
     const drafts = await imported(twoPrices)
+    const count = expect.not.objectContaining({ change: expect.anything() })
     const untold = await plan(twoPrices, drafts, answer)
     expect([untold.changes, untold.outcome.cleared]).toEqual([
-      [{ id: '3-1', price: usd(1_500) }],
+      [{ id: '3-1', price: usd(1_500), count }],
       1,
     ])
     expect((await plan(twoPrices, drafts, { ...answer, publish: true })).changes).toEqual([
-      { id: '3-1', price: usd(1_500), isDraft: false, count: { id: '20' } },
+      { id: '3-1', price: usd(1_500), isDraft: false, count },
     ])
   })
 
@@ -121,13 +122,14 @@ describe('a draft', () => {
     const { changes } = await plan('sku,quantity\nM,5', await imported(twoPrices), {
       publish: true,
     })
-    expect(changes).toEqual([{ id: '3-1', count: { id: '5 price?', units: 5 } }])
+    expect(changes).toEqual([{ id: '3-1', count: changing(-15) }])
+    expect(changes[0]?.count?.imported?.doubts).toEqual(['price'])
   })
 
   it('that the seller has made is not published by a file of elsewhere', async () => {
     const options = { ...answer, publish: true }
     const { changes } = await plan(twoPrices, [{ ...mug, isDraft: true }], options)
-    expect(changes).toEqual([{ id: '3-1', price: usd(1_500), count: { id: '20', units: 20 } }])
+    expect(changes).toEqual([{ id: '3-1', price: usd(1_500), count: changing(10) }])
   })
 
   it('stays one in an export, unless its status is edited there', async () => {
@@ -156,16 +158,16 @@ C,Peg,Regular,P,1.00,,,Y,50,`)
     const { changes, added, outcome } = await plan(list, items)
     expect([added, recognised(outcome)]).toEqual([[], 'List of prices or stock for 2 items'])
     expect(changes).toEqual([
-      { id: '3-1', count: { id: '9', units: 9 } },
-      { id: '3-3', count: { id: '0', units: 0 } },
+      { id: '3-1', count: changing(1) },
+      { id: '3-3', count: changing(-50) },
     ])
     const unasked = await plan(list, items, { update: false })
     expect([unasked.changes, countDiffering(unasked.outcome)]).toEqual([[], 2])
   })
 
   it('brings no sold unit back, and says so', async () => {
-    const { changes, notes } = await plan('sku,quantity\nM,10', [{ ...mug, warehouse: 7 }])
-    expect([changes, notes.filter(({ kind }) => kind === 'kept').length]).toEqual([[], 1])
+    const { changes, repeats } = await plan('sku,quantity\nM,10', [{ ...mug, warehouse: 7 }])
+    expect([changes, repeats]).toMatchObject([[], [{ isOpen: true }]])
   })
 
   it('names the rows that mean no item, several, or the same one', async () => {

@@ -1,18 +1,17 @@
-/** Plans the price, the stock and the status of an item that the seller has. A doubt changes nothing. */
-import { withoutAwaited } from '../../../common/listings.ts'
+/** Plans an existing item's price, stock and status. A doubt changes no price and raises no stock. */
 import type { ItemEdit, CatalogueItem as OwnItem } from '../../api.ts'
 import type { CatalogueItem as Line, Update } from '../read/catalogue.ts'
 import { excerpt } from '../read/report.ts'
 import { type Change, priceChanges } from './compare.ts'
 import { isInDoubt, planDoubts } from './doubts.ts'
-import { awaitedBy, readMark, recountOf } from './stock.ts'
-import type { Plan, PlanOptions, Remark } from './types.ts'
+import { awaitedBy, countOf, readMark, recountOf } from './stock.ts'
+import type { FileOptions, Plan, PlanOptions, Remark } from './types.ts'
 
 /** A line of a catalogue, or of a list without names. */
-type Offer = Update & Pick<Line, 'exported' | 'isDraft'>
+type Offer = Update & Pick<Line, 'exported' | 'isDraft' | 'isUncounted'>
 
 /** Adds the differences and remarks to `plan`. Returns what an update sends, which may be nothing. */
-export function planOffer(read: Offer, item: OwnItem, options: PlanOptions, plan: Plan): ItemEdit {
+export function planOffer(read: Offer, item: OwnItem, options: FileOptions, plan: Plan): ItemEdit {
   const { id, name } = item
   const offer = planDoubts(read, { name, item }, options, plan)
   const { line } = offer
@@ -21,23 +20,24 @@ export function planOffer(read: Offer, item: OwnItem, options: PlanOptions, plan
   }
 
   const changes = isInDoubt(offer, 'price') ? [] : priceChanges(offer.price, item, options)
-  const recount = isInDoubt(offer, 'quantity') ? {} : recountOf(offer, item, options)
-  const { units = item.warehouse, needed = 0 } = recount
-  if (recount.isDoubtful) remark('decide', doubtfulCount)
-  if (recount.isRepeated) remark('kept', repeatedCount)
-  if (units < 0) remark('decide', tooFewUnits)
-  if (options.update && needed > 0) {
-    const isSubtracted = options.subtractsOpenUnits === true
-    plan.needed.push({ line, id, name, inFile: offer.quantity ?? 0, needed, isSubtracted })
+  let { count, needed, repeat } = isInDoubt(offer, 'quantity')
+    ? {}
+    : recountOf(offer, item, options)
+  const counted = { line, id, name, inFile: offer.quantity ?? 0 }
+  if (options.update && needed) plan.needed.push({ ...counted, ...needed })
+  if (options.update && repeat) plan.repeats.push({ ...counted, inShop: item.warehouse, ...repeat })
+  // Without `update`, nothing is asked. So she must see that the quantity differs.
+  const isUnasked = !options.update && repeat?.isOpen
+  if (count?.change || isUnasked) {
+    const units = isUnasked ? counted.inFile : item.warehouse - item.owed + (count?.change ?? 0)
+    const [inShop, inFile] = [String(item.warehouse), String(Math.max(0, units))]
+    if (inShop !== inFile) changes.push({ field: 'quantity', inShop, inFile, edit: {} })
+    if (units < 0 && options.subtractsOpenUnits) remark('decide', tooFewUnits)
   }
-  let { count } = recount
-  const [inShop, inFile] = [String(item.warehouse), String(Math.max(0, units))]
-  if (inShop !== inFile) changes.push({ field: 'quantity', inShop, inFile, edit: {} })
 
   const status = statusOf(offer, item, options)
-  if (status === 'publish' && awaitedBy(item).length > 0) {
-    count = { ...count, id: withoutAwaited(count?.id ?? item.countId ?? '') }
-  }
+  // Publishing ends the item's doubts, and Undo brings them back with the earlier count.
+  if (status === 'publish' && awaitedBy(item).length > 0) count ??= countOf(item, options.file)
   if (status === 'publish' || status === 'take off sale') changes.push(statusChanges[status])
   if (status === 'cleared') plan.clearedIds.push(id)
   if (status === 'outdated') remark('decide', outdatedStatus)
@@ -47,10 +47,6 @@ export function planOffer(read: Offer, item: OwnItem, options: PlanOptions, plan
   return Object.assign({}, ...changes.map(({ edit }) => edit), count && { count })
 }
 
-const doubtfulCount =
-  'the stock stays, because the higher quantity may include sold units. Add new units by hand'
-const repeatedCount =
-  'the stock stays, because this quantity was imported before, and units have gone or come since'
 const tooFewUnits =
   'open orders need more units than there are, so none is for sale. Get more, or cancel an order'
 const outdatedStatus =

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import type { CatalogueItem as OwnItem } from '../../api.ts'
 import { detailsOf, problemsToShow } from '../summary.ts'
 import { apron, exported, own, plan, usd } from './testing.ts'
 
@@ -133,57 +132,6 @@ it('a row that was copied in an export does not change its original', async () =
   expect(await plan(text + copy, [mug])).toMatchObject({ edits: [], added: [], problems })
   const { added } = await plan(text + copy?.replace('big-mug-1', ''), [mug])
   expect(added).toMatchObject([{ name: 'Big Bowl' }])
-})
-
-describe('a quantity', () => {
-  const sold = own(1, 'Mug', { sku: 'M', warehouse: 7, quantity: 7 })
-  const file = (quantity: number) => `name,price,sku,quantity\nMug,12,M,${quantity}`
-  const countOf = async (text: string, item: OwnItem) =>
-    (await plan(text, [item])).changes[0]?.count
-
-  it('is a new count only if it differs from the last one', async () => {
-    expect(await countOf(file(10), sold)).toBeUndefined()
-    expect(await countOf(file(20), sold)).toEqual({ id: '20', units: 20 })
-  })
-
-  it('that the warehouse has is only remembered, so that no sale meanwhile is undone', async () => {
-    const { changes, differences } = await plan(file(7), [sold])
-    expect([changes, differences]).toEqual([[{ id: '3-1', count: { id: '7' } }], []])
-  })
-
-  it('of an export counts only if it was edited, and then once', async () => {
-    const [text, later] = [exported([sold]), { ...sold, warehouse: 5 }]
-    expect(await countOf(text, later)).toBeUndefined()
-    const edited = text.replace('USD,7,', 'USD,10,')
-    const count = await countOf(edited, later)
-    expect(count?.units).toBe(10)
-    const counted = { ...later, countId: count?.id ?? '', version: 2 }
-    for (const again of [edited, text, file(10)]) {
-      expect(await countOf(again, counted)).toBeUndefined()
-    }
-  })
-
-  it('of a first file is not new again after an edited export, nor the other way round', async () => {
-    const edited = exported([sold]).replace('USD,7,', 'USD,5,')
-    const counted = async (text: string, item: OwnItem): Promise<OwnItem> => {
-      const { id = '' } = (await countOf(text, item)) ?? {}
-      return { ...item, countId: id, warehouse: 3, version: item.version + 1 }
-    }
-    const once = await counted(edited, sold)
-    expect(await countOf(file(10), once)).toBeUndefined()
-    const twice = await counted(file(12), once)
-    for (const again of [edited, file(12)]) expect(await countOf(again, twice)).toBeUndefined()
-    const thrice = await counted(exported([twice]).replace('USD,3,', 'USD,4,'), twice)
-    expect(await plan(edited, [thrice])).toMatchObject({ edits: [], notes: [{ kind: 'decide' }] })
-  })
-
-  it('does not raise the stock of an item that was never counted, and says so', async () => {
-    const { countId: _, ...old } = sold
-    expect(await countOf(file(4), old)).toEqual({ id: '4', units: 4 })
-    const { changes, notes } = await plan(file(10), [old])
-    expect(changes).toEqual([{ id: '3-1', count: { id: '10' } }])
-    expect(notes).toMatchObject([{ kind: 'decide', line: 2 }])
-  })
 })
 
 it('an export differs from its items in nothing', async () => {

@@ -15,13 +15,13 @@ import { Answers, noGaps } from './gaps.ts'
 import { withKnownOptions } from './known-options.ts'
 import { planListing } from './listing.ts'
 import { derivedHandle, folded, type Matches } from './match.ts'
-import { awaitedBy } from './stock.ts'
+import { awaitedBy, fingerprintOf } from './stock.ts'
 import type { Plan, PlanOptions } from './types.ts'
 import { planUpdates } from './updates.ts'
 import { matchFile } from './whole-codes.ts'
 
 export function planImport(read: Catalogue, own: readonly OwnItem[], options: PlanOptions): Plan {
-  const { file, matches: found } = matchFile(completed(read, own), own, options)
+  const { file, matches: found } = matchFile(completed(read, own), own)
   const matches = withWaitingDrafts(found, file.items)
   const plan: Plan = {
     newItems: [],
@@ -35,6 +35,7 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
     problems: [...file.problems],
     gaps: noGaps,
     needed: [],
+    repeats: [],
   }
   const answers = new Answers(options)
   const lineOf = new Map([...matches.itemOf].map(([line, item]) => [item, line]))
@@ -42,7 +43,11 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
     ...matches,
     lineOf,
     answers,
-    options: { ...options, defaultCategory: options.defaultCategory ?? DEFAULT_CATEGORY },
+    options: {
+      ...options,
+      file: fingerprintOf(read),
+      defaultCategory: options.defaultCategory ?? DEFAULT_CATEGORY,
+    },
     handles: new Set([...matches.listings.keys(), ...file.items.map(({ handle }) => handle)]),
     otherIds: new Map(
       own.filter((item) => !lineOf.has(item)).map((item) => [folded(listingNameOf(item)), item.id]),
@@ -52,7 +57,7 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
   for (const [key, lines] of groupBy(file.items, (line) => handleOf(line) ?? line)) {
     planListing(lines, typeof key === 'string' ? key : undefined, context, plan)
   }
-  planUpdates(file.updates, own, options, plan)
+  planUpdates(file.updates, own, context.options, plan)
   const open = { ...file, notes: answers.withoutAnswered(file.notes, file.items, matches) }
   const ofFile = withoutSettled(notesOfFile(open, plan, context.options), lineOf, plan)
   const notes = [...withoutUntaken(ofFile, plan), ...plan.notes, ...stillOnSale(file, own, lineOf)]

@@ -1,11 +1,35 @@
 /**
- * What the quantity of a line means for an item that the seller has. It is a count of the warehouse,
- * and a count has its effect once. So a repeated import brings no sold unit back.
+ * What the quantity of a line means for an item that the seller has. It is a count of the warehouse.
+ * A new file counts, and the same file again does not. Another file with a quantity that the item has
+ * had before may be either: a refill to the same number, or the old list with a typo fixed. Then the
+ * seller is asked. Until she answers that, or whether open orders are included, the lower count applies.
  */
-import { awaitedIn, doubtFields, withoutAwaited } from '../../../common/listings.ts'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { IMPORTED_QUANTITIES_MAX, type Imported } from '../../../common/listings.ts'
 import type { BatchEdit, CatalogueItem as OwnItem } from '../../api.ts'
-import type { Doubt, CatalogueItem as Line } from '../read/catalogue.ts'
-import type { PlanOptions } from './types.ts'
+import type { Catalogue, Doubt, CatalogueItem as Line } from '../read/catalogue.ts'
+import type { FileOptions, NeededUnits, Repeat } from './types.ts'
+
+const fingerprints = new WeakMap<Catalogue, string>()
+
+/** Of what a file says, so it stays the same in another format or encoding. */
+export function fingerprintOf(file: Catalogue): string {
+  const known = fingerprints.get(file)
+  if (known !== undefined) return known
+  const [hash, encoder] = [sha256.create(), new TextEncoder()]
+  const add = (value: unknown) => hash.update(encoder.encode(JSON.stringify(value)))
+  // A column with the date of the count may be all that is new.
+  add(file.columns.flatMap(({ field, samples }) => (field ? [] : samples)))
+  for (const { line: _, doubts: __, ...values } of file.updates) add(values)
+  for (const [at, { line: _, doubts: __, details, ...values }] of file.items.entries()) {
+    // Each variant has the long texts of its listing.
+    add([values, values.handle && values.handle === file.items[at - 1]?.handle ? {} : details])
+  }
+  const fingerprint = bytesToHex(hash.digest()).slice(0, 16)
+  fingerprints.set(file, fingerprint)
+  return fingerprint
+}
 
 /** What an export writes into the column `exported`: the item as it was then. */
 export function markOf(item: OwnItem): string {
@@ -28,146 +52,89 @@ export function readMark(
   return { version: Number(version), quantity: Number(quantity), isDraft: draft !== undefined }
 }
 
-/**
- * A quantity from a file. `needed`: so many of its units belonged to open orders, and were not
- * subtracted. Only the latest count has that.
- */
-type Figure = { readonly quantity: number; readonly needed?: number | undefined }
-
-/**
- * What an item remembers in its `countId`, such as `10 v3>5`. A seller may use both kinds of file in
- * turn, and neither may make the other's count look new.
- */
-type Counts = {
-  /** The latest quantity from a file without marks, or the one that the item was put up with. */
-  readonly plain?: Figure | undefined
-  /** The latest quantity that was edited in an export, and the item's version in that export. */
-  readonly edited?: (Figure & { readonly version: number }) | undefined
-  /** The fields whose doubts have made an import put it up as a draft, as in `10 price?`. */
-  readonly awaited: readonly Doubt['field'][]
-}
-
 /** Empty unless the item is a draft that an import has made. */
-export const awaitedBy = ({ isDraft, countId }: OwnItem): Doubt['field'][] =>
-  isDraft ? awaitedIn(countId) : []
+export const awaitedBy = ({ isDraft, imported }: OwnItem): Doubt['field'][] =>
+  isDraft ? (imported?.doubts ?? []) : []
 
-/** The `countId` of a new item that is a draft because of these doubts. */
-export function countIdOfDraft(quantity: number, doubts: readonly Doubt[]): string {
-  const awaited = doubtFields.filter((field) => doubts.some((one) => one.field === field))
-  return idOf({ plain: { quantity }, awaited })
-}
+type Count = NonNullable<BatchEdit['count']>
 
 /**
- * Items store each needed unit as a zero in front of the quantity: `0010` is the count 10, of which
- * open orders need 2. An id has no room for many zeros, so 17 units are written as `10(17)`.
+ * A change of the stock that the plan has seen, so a unit that sells meanwhile stays sold. The id is
+ * new for each version of the item, so the count can be sent twice.
  */
-const NEEDED_AS_ZEROS_MAX = 16
-
-function textOf({ quantity, needed = 0 }: Figure): string {
-  return needed > NEEDED_AS_ZEROS_MAX
-    ? `${quantity}(${needed})`
-    : `${'0'.repeat(needed)}${quantity}`
+export function countOf(item: OwnItem, file: string, imported = item.imported, change = 0): Count {
+  const id = `${file}-${item.version}`
+  return { id, ifId: item.countId, imported, ...(change !== 0 && { change, mayOwe: true }) }
 }
-
-function figureOf(text: string): Figure {
-  const [, zeros = '', quantity, needed] = /^(0*)(\d+)(?:\((\d+)\))?$/.exec(text) ?? []
-  return { quantity: Number(quantity), needed: Number(needed ?? zeros.length) }
-}
-
-const countIdPattern = /^(\d+(?:\(\d+\))?)? ?(?:v(\d+)>(\d+(?:\(\d+\))?))?$/
-
-/** Items of data version 9 have no id, and programs may have given any. Then nothing is known. */
-function countsOf(item: OwnItem): Counts {
-  const [, plain, version, edited] = countIdPattern.exec(withoutAwaited(item.countId ?? '')) ?? []
-  return {
-    plain: plain ? figureOf(plain) : undefined,
-    edited: edited ? { ...figureOf(edited), version: Number(version) } : undefined,
-    awaited: awaitedBy(item),
-  }
-}
-
-function idOf({ plain, edited, awaited }: Counts): string {
-  const figures = [plain && textOf(plain), edited && `v${edited.version}>${textOf(edited)}`]
-  return figures.filter(Boolean).join(' ') + awaited.map((field) => ` ${field}?`).join('')
-}
-
-/**
- * For an item that has fewer units for sale than its count gave it: the `countId` with which it
- * waits as an import's draft, and still knows that count. Undefined for other items.
- */
-export function countIdIfDepleted(item: OwnItem): string | undefined {
-  const counts = countsOf(item)
-  if (item.quantity >= (counts.plain?.quantity ?? 0)) return undefined
-  return idOf({ ...counts, awaited: counts.awaited.length > 0 ? counts.awaited : ['quantity'] })
-}
-
-const withoutNeeded = ({ plain, edited, awaited }: Counts): Counts => ({
-  plain: plain && { ...plain, needed: 0 },
-  edited: edited && { ...edited, needed: 0 },
-  awaited,
-})
 
 export type Recount = {
-  /** With only an id, the stock stays, and the item only remembers that it has seen this count. */
-  readonly count?: NonNullable<BatchEdit['count']>
-  /** What the warehouse has afterwards. Below 0, open orders need more units than there are. */
-  readonly units?: number
-  /** How many of the file's units open orders need, or needed when the quantity was taken. */
-  readonly needed?: number
-  /** The quantity is not taken: it may have had its effect already, before units were sold. */
-  readonly isDoubtful?: true
-  /** The quantity is not taken: it has had its effect, and the stock has changed since. */
-  readonly isRepeated?: true
+  readonly count?: Count | undefined
+  readonly needed?: Pick<NeededUnits, 'needed' | 'isSubtracted' | 'isOpen'> | undefined
+  /** The quantity may have been imported before, and the stock differs from it. */
+  readonly repeat?: Pick<Repeat, 'isSameFile' | 'isTaken' | 'isOpen'> | undefined
 }
 
 export function recountOf(
-  { quantity, exported }: Pick<Line, 'quantity' | 'exported'>,
+  { quantity, exported, isUncounted }: Pick<Line, 'quantity' | 'exported' | 'isUncounted'>,
   item: OwnItem,
-  { openUnits, subtractsOpenUnits }: Pick<PlanOptions, 'openUnits' | 'subtractsOpenUnits'>,
+  options: FileOptions,
 ): Recount {
-  if (quantity === undefined) return {}
-  const counts = countsOf(item)
-  const { plain, edited } = counts
   const read = readMark(exported, item)
   const mark = typeof read === 'object' ? read : undefined
-  if (quantity === mark?.quantity) return {}
+  if (quantity === undefined || quantity === mark?.quantity || (isUncounted && !quantity)) return {}
+  const { file, subtractsOpenUnits: subtracts } = options
+  const [known, stock] = [item.imported, item.warehouse - item.owed]
+  const latest = quantity === known?.quantities.at(-1) ? known : undefined
+  const open = options.openUnits?.get(item.id) ?? 0
+  // What the stock would be as a new count, with and without the answer that is still to come.
+  const least = subtracts === false ? quantity : quantity - open
+  const most = subtracts ? least : quantity
 
-  const candidates = mark
-    ? [mark.version === edited?.version ? edited : undefined]
-    : [plain, edited]
-  const taken = candidates.filter((figure) => figure?.quantity === quantity)
-  if (taken.length > 0) {
-    // Today's open orders say nothing about that count: some have left, and others are newer.
-    const needed = Math.max(...taken.map((figure) => figure?.needed ?? 0))
-    if (subtractsOpenUnits && needed > 0) {
-      return { ...changeTo(stockOf(item) - needed, idOf(withoutNeeded(counts)), item), needed }
-    }
-    return mark || quantity === item.warehouse ? { needed } : { needed, isRepeated: true }
+  // 0.5.0 has stored no fingerprint, and has advised to repeat a file in order to subtract.
+  const isSameFile = latest?.file ? latest.file === file : Boolean(latest?.needed && subtracts)
+  const isRepeat = isSameFile || mayBeOld(quantity, mark, item)
+  const answer = !isRepeat || options.countsAgain || (isSameFile ? false : options.isNewCount)
+  const isTaken = answer ?? most <= stock
+  const isOpen = answer === undefined && !isTaken
+  const isAsLeft = stock === quantity - subtractedBy(latest) && open === (latest?.needed ?? 0)
+  const differs = isSameFile ? !isAsLeft : stock !== most
+  const repeat = isRepeat && differs ? { isSameFile, isTaken, isOpen } : undefined
+  if (isOpen) {
+    // The item does not remember the file, so that the question stays.
+    const count = least < stock ? countOf(item, file, known, least - stock) : undefined
+    return { count, needed: neededOf(open, subtracts), repeat }
   }
 
-  const needed = openUnits?.get(item.id) ?? 0
-  const subtracted = subtractsOpenUnits ? needed : 0
-  const units = quantity - subtracted
-  if (units > item.warehouse) {
-    if (mark && mark.version < (edited?.version ?? 0)) return { isDoubtful: true }
-    if (!mark && plain === undefined) {
-      return { count: { id: idOf({ ...counts, plain: { quantity } }) }, isDoubtful: true }
-    }
+  // Today's open orders say nothing about an old count: some have left, and others are newer.
+  const needed = isTaken ? open : (latest?.needed ?? 0)
+  const isSubtracted = isTaken ? subtracts : (subtracts ?? latest?.isSubtracted)
+  const earlier = (known?.quantities ?? []).filter((one) => one !== quantity)
+  const exportVersion = Math.max(mark?.version ?? 0, known?.exportVersion ?? 0)
+  const imported: Imported = {
+    file,
+    quantities: [...earlier, quantity].slice(-IMPORTED_QUANTITIES_MAX),
+    doubts: awaitedBy(item),
+    ...(exportVersion > 0 && { exportVersion }),
+    ...(needed > 0 && { needed, isSubtracted }),
   }
-  const figure = { quantity, needed: needed - subtracted }
-  const latest = mark ? { edited: { ...figure, version: mark.version } } : { plain: figure }
-  const id = idOf({ ...withoutNeeded(counts), ...latest })
-  if (subtractsOpenUnits) return { ...changeTo(units, id, item), needed }
-  return { count: units === item.warehouse ? { id } : { id, units }, units, needed }
+  const answered = stock + subtractedBy(latest) - subtractedBy(imported)
+  // She may have put the subtracted units back by hand.
+  const units = isTaken ? least : Math.min(answered, Math.max(stock, quantity))
+  const isNews = isTaken || latest?.file !== file || latest.isSubtracted !== imported.isSubtracted
+  const count = isNews ? countOf(item, file, imported, units - stock) : undefined
+  return { count, needed: neededOf(needed, isSubtracted), repeat }
 }
 
-const stockOf = ({ warehouse, owed }: OwnItem): number => warehouse - owed
-
-/**
- * A unit that is sold after the preview belongs to an open order, too. So the count is a change of
- * the stock that the preview has seen, which leaves that unit sold.
- */
-function changeTo(units: number, id: string, item: OwnItem): Recount {
-  const change = units - stockOf(item)
-  return { count: change === 0 ? { id } : { id, change, mayOwe: true }, units }
+/** Whether the quantity may be a count that has had its effect. */
+function mayBeOld(quantity: number, mark: Mark | undefined, item: OwnItem): boolean {
+  if (item.imported === undefined) return mark?.version !== item.version
+  const { quantities, exportVersion = 0 } = item.imported
+  if (mark && mark.version !== exportVersion) return mark.version < exportVersion
+  return quantities.length === 0 || quantities.includes(quantity)
 }
+
+const subtractedBy = (imported: Imported | undefined): number =>
+  imported?.isSubtracted === false ? 0 : (imported?.needed ?? 0)
+
+const neededOf = (needed: number, answer: boolean | undefined): Recount['needed'] =>
+  needed > 0 ? { needed, isSubtracted: answer !== false, isOpen: answer === undefined } : undefined

@@ -28,6 +28,7 @@ export function own(serial: number, name: string, fields: Partial<OwnItem> = {})
     warehouse: 10,
     owed: 0,
     countId: '10',
+    imported: { quantities: [10], doubts: [] },
     version: 1,
     feedback: { up: 0, down: 0 },
     createdAt: '2026-03-01T12:00:00.000Z',

@@ -14,24 +14,35 @@ export type PlanOptions = Market & {
   readonly categories?: Readonly<Record<string, number>> | undefined
   /** For new items whose line has no count. It never refills an item that is on sale. */
   readonly defaultQuantity?: number | undefined
-  /** Whether a person can answer questions about prices, at the desk or at a terminal. */
-  readonly asks?: boolean | undefined
   /** The questions that the seller has confirmed for this very file. */
   readonly confirmed?: readonly PriceQuestion[] | undefined
   /** By item id, the units that are sold but still lie in the warehouse. */
   readonly openUnits?: ReadonlyMap<string, number> | undefined
-  /** Whether the file's counts include `openUnits`, which must then not go on sale. */
+  /** Whether the file's counts include `openUnits`. Until that is answered, they are subtracted. */
   readonly subtractsOpenUnits?: boolean | undefined
+  /** Whether quantities that items have had before are counted anew, in a file that is not the last. */
+  readonly isNewCount?: boolean | undefined
+  /** The file is a new count, even if it is the same as the last one. */
+  readonly countsAgain?: boolean | undefined
 }
 
-/** A count of the file that may include units which open orders still need. */
-export type NeededUnits = {
-  readonly line: number
-  readonly id: string
-  readonly name: string
+/** `file`: its fingerprint. */
+export type FileOptions = PlanOptions & { readonly file: string }
+
+/** A quantity of the file. `isOpen`: the stock may be too low until the seller answers. */
+type Counted = Pick<Difference, 'line' | 'id' | 'name'> & {
   readonly inFile: number
-  readonly needed: number
-  readonly isSubtracted: boolean
+  readonly isOpen: boolean
+}
+
+/** It may include units which open orders need. */
+export type NeededUnits = Counted & { readonly needed: number; readonly isSubtracted: boolean }
+
+/** It may have been imported before, and the stock differs from it. */
+export type Repeat = Counted & {
+  readonly inShop: number
+  readonly isSameFile: boolean
+  readonly isTaken: boolean
 }
 
 /** What the file leaves open, and the seller can answer once for all of its items. */
@@ -115,4 +126,5 @@ export type Plan = {
   readonly notes: Remark[]
   readonly gaps: Gaps
   readonly needed: NeededUnits[]
+  readonly repeats: Repeat[]
 }

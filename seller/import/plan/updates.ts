@@ -7,7 +7,7 @@ import type { Update } from '../read/catalogue.ts'
 import { excerpt } from '../read/report.ts'
 import { Kinship, whyUnclear } from './spoilt-codes.ts'
 import { planOffer } from './offer.ts'
-import type { Plan, PlanOptions } from './types.ts'
+import type { FileOptions, Plan } from './types.ts'
 import { keeper } from './whole-codes.ts'
 
 const keys = ['sku', 'id', 'barcode'] as const
@@ -17,7 +17,7 @@ type Found = { readonly item: OwnItem; readonly key: (typeof keys)[number] }
 export function planUpdates(
   updates: readonly Update[],
   own: readonly OwnItem[],
-  options: PlanOptions,
+  options: FileOptions,
   plan: Plan,
 ): void {
   if (updates.length === 0) return

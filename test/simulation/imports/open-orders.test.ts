@@ -1,7 +1,10 @@
 /** Counts that include the units of open orders. */
 import { describe, expect, it } from 'vitest'
 import { exported } from '../../../seller/import/plan/testing.ts'
+import { hasOpenDoubts } from '../../../seller/import/run.ts'
 import { listOf, Shop } from './shop.ts'
+
+const [subtracts, keeps] = [{ subtractsOpenUnits: true }, { subtractsOpenUnits: false }]
 
 const files: Record<string, (shop: Shop, quantity: number) => string> = {
   list: (_, quantity) => `SKU,On hand\nJAM,${quantity}`,
@@ -19,25 +22,31 @@ describe('with an open order', () => {
   }
 
   describe.each(Object.entries(files))('a %s with 4 units', (_, fileOf) => {
-    it('is taken with a warning, and a repeat can subtract the needed unit once', async () => {
+    it('puts the lower count on sale, until an answer gives the unit back once', async () => {
       const { shop, order } = await withOpenOrder()
       const text = fileOf(shop, 4)
       const needed = { line: 2, id: '3-1', name: 'Jam', inFile: 4, needed: 1 }
-      const { needed: told } = await shop.import(text)
-      expect([told, shop.forSale]).toEqual([[{ ...needed, isSubtracted: false }], 4])
+      for (const _ of [1, 2]) {
+        const { outcome } = await shop.import(text)
+        expect(outcome.needed).toEqual([{ ...needed, isSubtracted: true, isOpen: true }])
+        expect([hasOpenDoubts(outcome), shop.forSale]).toEqual([true, 3])
+      }
       await shop.sell(2)
       await shop.ship(order)
-      const { needed: subtracted } = await shop.import(text, true)
-      expect([subtracted, shop.forSale]).toEqual([[{ ...needed, isSubtracted: true }], 1])
-      for (const subtracts of [true, false, true]) {
-        expect(await shop.import(text, subtracts)).toMatchObject({ changes: [], needed: [] })
+      for (const answers of [keeps, keeps, {}]) {
+        const { outcome } = await shop.import(text, answers)
+        expect([hasOpenDoubts(outcome), shop.forSale]).toEqual([false, 2])
+      }
+      for (const answers of [subtracts, subtracts, {}]) {
+        const { outcome } = await shop.import(text, answers)
+        expect([hasOpenDoubts(outcome), shop.forSale]).toEqual([false, 1])
       }
     })
 
     it('leaves a unit sold that sells between the preview and the click', async () => {
       const { shop } = await withOpenOrder()
       const text = fileOf(shop, 4)
-      const preview = await shop.preview(text, true)
+      const preview = await shop.preview(text, subtracts)
       await shop.sell(1)
       await shop.send(preview)
       await shop.import(text)
@@ -47,31 +56,39 @@ describe('with an open order', () => {
 
   it('a figure that equals the stock may include the needed unit, too', async () => {
     const { shop } = await withOpenOrder()
-    expect((await shop.import(listOf(3))).needed).toHaveLength(1)
-    const { differences } = await shop.import(listOf(3), true)
+    const { differences } = await shop.import(listOf(3))
     expect([differences, shop.forSale]).toMatchObject([[{ inShop: '3', inFile: '2' }], 2])
   })
 
-  it('nothing is subtracted from an export, or from the file that has put the item up', async () => {
+  it('nothing is subtracted from an export, or from the quantity that it was put up with', async () => {
     const { shop } = await withOpenOrder()
     for (const text of [exported(shop.catalogue()), listOf(5)]) {
-      expect(await shop.import(text, true)).toMatchObject({ changes: [], needed: [] })
+      await shop.import(text, subtracts)
+      expect(shop.forSale).toBe(3)
     }
+  })
+
+  it('an answer does not give back a unit that she has put back by hand', async () => {
+    const { shop } = await withOpenOrder()
+    await shop.import(listOf(4))
+    await shop.changeByHand(1)
+    await shop.import(listOf(4), keeps)
+    expect(shop.forSale).toBe(4)
   })
 
   it('a figure below what is needed leaves none for sale, and says so', async () => {
     const { shop } = await withOpenOrder()
     await shop.sell(2)
-    const { notes } = await shop.import(listOf(1), true)
+    const { notes } = await shop.import(listOf(1), subtracts)
     expect(shop.forSale).toBe(0)
     expect(notes.find(({ kind }) => kind === 'decide')?.message).toMatch(/need more units/)
   })
 
   it('a purchase that fails brings no subtracted unit back', async () => {
     const { shop } = await withOpenOrder()
-    await shop.import(listOf(4))
+    await shop.import(listOf(4), keeps)
     const purchase = await shop.hold(4)
-    await shop.import(listOf(4), true)
+    await shop.import(listOf(4), subtracts)
     await shop.fail(purchase)
     expect(shop.forSale).toBe(3)
   })
@@ -80,11 +97,11 @@ describe('with an open order', () => {
 it('subtracts the needed unit from an item that owes some, and Undo gives it back', async () => {
   const shop = await Shop.with(5)
   await shop.sell(1)
-  await shop.import(listOf(3))
-  await shop.import(listOf(9))
+  await shop.import(listOf(3), keeps)
+  await shop.import(listOf(9), keeps)
   const order = await shop.sell(8)
   await shop.undo()
-  await shop.import(listOf(3), true)
+  await shop.import(listOf(3), subtracts)
   expect(shop.catalogue()).toMatchObject([{ quantity: 0, owed: 6 }])
   await shop.undo()
   await shop.cancel(order)
@@ -95,11 +112,13 @@ it.each([
   [2, 0, '000'],
   [2, 30, '0030'],
   [17, 30, '30(17)'],
-])('remembers %i needed units of a count of %i as %s', async (needed, counted, countId) => {
-  const shop = await Shop.with(40)
-  await shop.sell(needed)
-  await shop.import(listOf(counted))
-  expect(shop.catalogue()).toMatchObject([{ countId, quantity: counted }])
-  await shop.import(listOf(counted), true)
-  expect(shop.forSale).toBe(Math.max(0, counted - needed))
-})
+])(
+  'subtracts %i units from a count of %i that 0.5.0 has noted as %s',
+  async (needed, units, id) => {
+    const shop = await Shop.with(40)
+    await shop.ship(await shop.sell(needed))
+    await shop.editItems([{ id: '3-1', count: { id, units } }])
+    for (const _ of [1, 2]) await shop.import(listOf(units), subtracts)
+    expect(shop.forSale).toBe(Math.max(0, units - needed))
+  },
+)

@@ -22,6 +22,7 @@ import type { EditResult } from '../../../seller/api/bodies.ts'
 import { batchEdit } from '../../../seller/api/item-requests.ts'
 import type { BatchEdit, CatalogueItem as OwnItem } from '../../../seller/api.ts'
 import { plan } from '../../../seller/import/plan/testing.ts'
+import type { PlanOptions } from '../../../seller/import/plan/types.ts'
 import { type Reversal, reversalsOf, type Undone, undoEdits } from '../../../seller/import/undo.ts'
 import { catalogueBody } from '../../../seller/server/items/catalogue.ts'
 import { editMessage } from '../../../seller/server/items/messages.ts'
@@ -31,9 +32,12 @@ const item = { category: 3, serial: 1 }
 const editRules = batchEdit({ currency, itemLimits })
 
 export type Preview = Awaited<ReturnType<typeof plan>> & { readonly own: OwnItem[] }
+export type Answers = Pick<PlanOptions, 'subtractsOpenUnits' | 'isNewCount' | 'countsAgain'>
 type Sending = { readonly continues?: boolean; readonly arrives?: boolean }
 
-export const listOf = (quantity: number): string => `sku,quantity\nJAM,${quantity}`
+/** Lists with another `week` are other files. */
+export const listOf = (quantity: number, week: number = 1): string =>
+  `sku,quantity,week\nJAM,${quantity},${week}`
 
 export class Shop {
   readonly tables: MemoryTables = new MemoryTables((sql, [id]) => ({ rows: this.#find(sql, id) }))
@@ -148,11 +152,11 @@ export class Shop {
     )
   }
 
-  async preview(text: string, subtractsOpenUnits = false): Promise<Preview> {
+  async preview(text: string, answers: Answers = {}): Promise<Preview> {
     const own = this.catalogue()
     const lines = this.tables.all(sellerOrders).flatMap((order) => order.lines)
     const open = new Map([['3-1', lines.reduce((sum, line) => sum + openUnits(line), 0)]])
-    return { ...(await plan(text, own, { openUnits: open, subtractsOpenUnits })), own }
+    return { ...(await plan(text, own, { openUnits: open, ...answers })), own }
   }
 
   /** Undo gets nothing from the answers, so each import is one whose answer was lost. */
@@ -162,8 +166,8 @@ export class Shop {
     if (arrives && preview.changes.length > 0) await this.editItems(preview.changes)
   }
 
-  async import(text: string, subtractsOpenUnits = false): Promise<Preview> {
-    const preview = await this.preview(text, subtractsOpenUnits)
+  async import(text: string, answers: Answers = {}): Promise<Preview> {
+    const preview = await this.preview(text, answers)
     await this.send(preview)
     return preview
   }

@@ -1,45 +1,62 @@
 /** Sales, imports and Undo in any order, against a seller's own books. */
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { listOf, Shop } from './shop.ts'
+import { type Answers, listOf, type Preview, Shop } from './shop.ts'
 
 const small = fc.integer({ min: 1, max: 9 })
 const orderKinds = ['sell', 'sell', 'hold', 'pay', 'fail', 'ship', 'cancel', 'return'] as const
 const byHandKinds = ['add', 'remove'] as const
 const trade = fc.record({ kind: fc.constantFrom(...orderKinds, ...byHandKinds), units: small })
 const meanwhile = fc.array(trade, { maxLength: 3 })
+/** She has counted: any figure, that of last time, or even a file that is the same as last time. */
+const newCounts = ['new', 'refill', 'identical'] as const
+/** She has not: the last file, that file with a typo fixed, or an earlier one. */
+const oldCounts = ['again', 'corrected', 'earlier'] as const
 const anImport = fc.record({
   kind: fc.constant('import' as const),
-  /** Undefined: the last file again. */
-  figure: fc.option(fc.integer({ min: 0, max: 24 }), { nil: undefined, freq: 3 }),
-  subtracts: fc.boolean(),
-  continues: fc.boolean(),
-  arrives: fc.constantFrom(true, true, true, false),
+  file: fc.constantFrom(...newCounts, ...oldCounts),
+  /** An item remembers this many different quantities. */
+  figure: fc.integer({ min: 0, max: 12 }),
+  includesOpenOrders: fc.boolean(),
+  answers: fc.constantFrom('at once', 'in a second run', 'never'),
+  /** The first attempt is lost on its way, or only its answer is. */
+  lost: fc.constantFrom('nothing', 'request', 'answer'),
   meanwhile,
 })
 const anUndo = fc.record({ kind: fc.constant('undo' as const), meanwhile })
 
 type ValueOf<Arbitrary> = Arbitrary extends fc.Arbitrary<infer Value> ? Value : never
 type Trade = ValueOf<typeof trade>
+type Import = ValueOf<typeof anImport>
 type Lot<Id> = { readonly id: Id; readonly units: number }
-/** The latest figure that was taken, and how many of its units open orders needed. */
-type Taken = { readonly figure: number; readonly needed: number }
-
-const isByHand = (kind: Trade['kind']): boolean => byHandKinds.some((one) => one === kind)
+type List = { readonly figure: number; readonly week: number }
 
 const sum = (lots: readonly Lot<unknown>[]): number =>
   lots.reduce((all, { units }) => all + units, 0)
 
-/** Does each step in the shop, and keeps books that read no number from the shop. */
+/** She answers truly, but only what she is asked. */
+function answersTo({ repeats, needed }: Preview, isNew: boolean, includes: boolean): Answers {
+  const [repeat] = repeats
+  return {
+    ...(repeat && (repeat.isSameFile ? { countsAgain: isNew } : { isNewCount: isNew })),
+    ...(needed.length > 0 && isNew && { subtractsOpenUnits: includes }),
+  }
+}
+
+const hasIgnored = ({ repeats, needed }: Preview, answers: Answers): boolean =>
+  (repeats.length > 0 && (answers.isNewCount ?? answers.countsAgain) === undefined) ||
+  (needed.length > 0 && answers.subtractsOpenUnits === undefined)
+
+/** Does each step in the shop. Her books take a number from it only after a question that she ignores. */
 class Seller {
   putUp = 10
   readonly held: Lot<string>[] = []
   readonly open: Lot<number>[] = []
   readonly shipped: Lot<number>[] = []
-  taken: Taken = { figure: 10, needed: 0 }
-  file = 10
+  files: readonly List[] = [{ figure: 10, week: 0 }]
+  #weeks = 0
   /** What the last import has put up, and what was changed by hand since. */
-  last: { added: number; byHand: number; readonly before: Taken } | undefined
+  last: { added: number; byHand: number; readonly before: readonly List[] } | undefined
   readonly shop: Shop
 
   constructor(shop: Shop) {
@@ -79,44 +96,61 @@ class Seller {
   async #changeByHand(change: number): Promise<void> {
     await this.shop.changeByHand(change)
     this.putUp += change
-    if (this.last && this.last.before !== this.taken) this.last.byHand += change
+    if (this.last) this.last.byHand += change
   }
 
-  async import(step: ValueOf<typeof anImport>): Promise<void> {
-    const { figure = this.file, subtracts, arrives } = step
-    const continues = step.continues && figure === this.file && this.last !== undefined
-    const isNew = figure !== this.taken.figure
-    const [unsold, open] = [this.unsold, sum(this.open)]
-    const inWarehouse = Math.max(unsold, sum(this.held))
-    const preview = await this.shop.preview(listOf(figure), subtracts)
-    // Undo does not take a change by hand at this moment for a correction of the earlier run.
-    const trades = step.meanwhile.filter(({ kind }) => !continues || !isByHand(kind))
-    for (const one of trades) await this.trade(one)
-    await this.shop.send(preview, { continues, arrives })
-    this.file = figure
-    if (!continues) this.last = { added: 0, byHand: 0, before: this.taken }
+  #listFor({ file, figure }: Import): List {
+    const { files } = this
+    this.#weeks += 1
+    const last = files.at(-1) as List
+    if (file === 'again' || file === 'identical') return last
+    if (file === 'earlier') return files[figure % files.length] as List
+    return { figure: file === 'new' ? figure : last.figure, week: this.#weeks }
+  }
 
-    const isCounted = isNew && !subtracts && figure !== inWarehouse
-    const isRefused = isCounted && figure < sum(this.held)
-    if (!arrives || isRefused || !(isNew || (subtracts && this.taken.needed > 0))) return
-    const subtracted = isNew ? figure - open - unsold : -this.taken.needed
-    const added = isCounted ? figure - this.unsold : subtracts ? subtracted : 0
-    this.putUp += added
-    this.taken = { figure, needed: subtracts ? 0 : open }
-    if (this.last) this.last.added += added
-    if (this.shop.reversals().length > 0) return
-    // The desk offers no Undo, so there must be nothing to take back.
-    expect(Math.abs(this.last?.added ?? 0)).toBe(0)
+  async import(step: Import): Promise<void> {
+    const { shop, unsold } = this
+    const isNew = newCounts.some((one) => one === step.file)
+    const list = this.#listFor(step)
+    const text = listOf(list.figure, list.week)
+    const counted = list.figure - (step.includesOpenOrders ? sum(this.open) : 0)
+    const due = isNew ? counted - unsold : 0
     this.last = undefined
+
+    let preview = await shop.preview(text)
+    const continues = step.answers === 'in a second run' && isNew
+    if (continues) await shop.send(preview)
+    // An answer can bring up the next question.
+    let answers: Answers = {}
+    for (const _ of step.answers === 'never' ? [] : [1, 2]) {
+      answers = { ...answers, ...answersTo(preview, isNew, step.includesOpenOrders) }
+      preview = await shop.preview(text, answers)
+    }
+    const before = shop.catalogue()[0]
+    for (const one of continues ? [] : step.meanwhile) await this.trade(one)
+    if (step.lost !== 'nothing')
+      await shop.send(preview, { continues, arrives: step.lost === 'answer' })
+    await shop.send(preview, { continues })
+
+    const stock = (before?.warehouse ?? 0) - (before?.owed ?? 0)
+    const shown = stock + (preview.changes[0]?.count?.change ?? 0) - unsold
+    const isIgnored = hasIgnored(preview, answers)
+    if (isIgnored) expect(shown).toBeLessThanOrEqual(Math.max(0, due))
+    const added = isIgnored ? shown : due
+    this.putUp += added
+    if (shop.reversals().length > 0) this.last = { added, byHand: 0, before: this.files }
+    // The desk offers no Undo, so there must be nothing to take back.
+    else expect(Math.abs(added)).toBe(0)
+    this.files = [...this.files, list]
   }
 
   async undo(step: ValueOf<typeof anUndo>): Promise<void> {
     const own = this.shop.catalogue()
-    const { added = 0, byHand = 0, before = this.taken } = this.last ?? {}
+    const { added = 0, byHand = 0, before = this.files } = this.last ?? {}
     this.last = undefined
     for (const one of step.meanwhile) await this.trade(one)
     const { warnings } = await this.shop.undo(own)
-    this.taken = before
+    this.files = before
     // Undo may take a change in the other direction for a correction, but then it must say so.
     const mayBeCorrected = warnings.edited.length > 0
     if (mayBeCorrected) expect(added * byHand).toBeLessThan(0)
@@ -125,7 +159,7 @@ class Seller {
   }
 }
 
-it('sales, imports and Undo never leave a unit for sale that nobody has put up, and lose none [I23]', async () => {
+it('the stock on sale never differs in silence from her last count, less what has sold since [I23]', async () => {
   const steps = fc.array(fc.oneof(trade, anImport, anUndo), { maxLength: 20, size: 'max' })
   await fc.assert(
     fc.property(steps, async (all) => {

@@ -7,16 +7,16 @@ import { listOf, Shop } from './shop.ts'
 const none = { edited: [], unknown: [], short: [] }
 
 /** It had 10 units. `sold`: so many sell between the preview and the count. */
-async function afterImport(figure: number, sold: number, version?: number): Promise<Shop> {
-  const shop = await Shop.with(10, version)
+async function afterImport(figure: number, sold: number): Promise<Shop> {
+  const shop = await Shop.with(10)
   const preview = await shop.preview(listOf(figure))
   if (sold > 0) await shop.sell(sold)
   await shop.send(preview)
-  expect(shop.forSale).toBe(figure)
+  expect(shop.forSale).toBe(figure - sold)
   return shop
 }
 
-it('takes back what the count has added, not what the preview has shown, and only once', async () => {
+it('takes back what the count has added, and only once', async () => {
   const shop = await afterImport(50, 2)
   await shop.sell(3)
   const own = shop.catalogue()
@@ -43,15 +43,16 @@ it('takes the stock back even if the price is refused', async () => {
   ])
 })
 
-it('takes back both runs of an import that was continued', async () => {
+it('takes back both runs of an import that was repeated with an answer', async () => {
   const shop = await Shop.with(10)
   const text = 'sku,price,quantity\nJAM,5,50'
   await shop.sell(2)
   await shop.import(text)
-  await shop.send(await shop.preview(text, true), { continues: true })
-  expect(shop.forSale).toBe(48)
+  await shop.send(await shop.preview(text, { subtractsOpenUnits: false }), { continues: true })
+  expect(shop.forSale).toBe(50)
   await shop.undo()
   expect(shop.catalogue()).toMatchObject([{ price: usd(400), quantity: 8, countId: '10' }])
+  expect(shop.catalogue()[0]?.imported).toEqual({ quantities: [10], doubts: [] })
 })
 
 it('knows its count after the draft that has got it is published', async () => {
@@ -151,7 +152,7 @@ it.each([
   { figure: 50, byHand: 6, left: 14, edited: [] },
   { figure: 50, byHand: -3, left: 5, edited: [] },
   { figure: 50, byHand: -40, left: 8, edited: ['Jam'] },
-  { figure: 50, byHand: -45, left: 5, edited: ['Jam'] },
+  { figure: 50, byHand: -43, left: 5, edited: ['Jam'] },
   { figure: 3, byHand: -1, left: 7, edited: [] },
   { figure: 3, byHand: 5, left: 8, edited: ['Jam'] },
 ])('leaves $left of 8 after a count of $figure and $byHand by hand', async (one) => {
@@ -171,7 +172,8 @@ it.each([
   [50, 10],
   [3, 3],
 ])('adds no unit to a count of %i from before the upgrade, and says so', async (figure, left) => {
-  const shop = await afterImport(figure, 0, 23)
+  const shop = await Shop.with(10, 23)
+  await shop.import(listOf(figure))
   expect(shop.tables.all(items)).toMatchObject([{ counted: null }])
   shop.upgradeTo(24)
   expect([(await shop.undo()).warnings.unknown, shop.forSale]).toEqual([['Jam'], left])

@@ -243,7 +243,7 @@ export function importAnswerTests(visit: () => Visit): void {
     await expect.poll(items).toMatchObject([{ price: { amount: 2_100 } }])
   })
 
-  it('offers to subtract what open orders need from a count, and remembers that [I23]', async () => {
+  it('asks whether a count includes open orders, and remembers the answer [I23]', async () => {
     const { desk, items } = await openDesk(visit())
     await drop(desk, 'Name,SKU,Price,Stock\nTrowel,TR,9.00,8')
     await press(desk, 'Add 1 product')
@@ -253,38 +253,32 @@ export function importAnswerTests(visit: () => Visit): void {
     await buyCart(buyer)
 
     await drop(desk, 'SKU,On hand\nTR,10')
-    await see(desk, 'Open orders still need 3 units')
-    await see(desk, '5 → 10')
+    await see(desk, 'The counts may include 3 units of open orders')
+    await see(desk, '5 → 7')
     await look(desk, 'desk-import-open-orders')
-    await desk.getByLabel('Subtract the units of open orders').check()
+    await desk.getByLabel('No, only those for sale').check()
     await press(desk, 'Update 1 product')
     await see(desk, '1 product updated.')
-    expect(await items()).toMatchObject([{ quantity: 7 }])
+    expect(await items()).toMatchObject([{ quantity: 10 }])
 
-    await drop(desk, 'SKU,On hand\nTR,14')
-    await see(desk, '7 → 11')
+    await drop(desk, 'SKU,On hand\nTR,11')
+    await see(desk, '10 → 11')
     await press(desk, 'Update 1 product')
     await expect.poll(items).toMatchObject([{ quantity: 11 }])
   })
 
-  it('names the units that were sold during the preview, and subtracts them afterwards [I23]', async () => {
+  it('leaves the units sold that sell during the preview [I23]', async () => {
     const { desk, items } = await openDesk(visit())
     await drop(desk, 'Name,SKU,Price,Stock\nDibber,DI,4.00,10\nTwine,TW,2.00,10')
     await press(desk, 'Add 2 products')
     await see(desk, '2 products added.')
-    const list = 'SKU,On hand\nDI,12\nTW,10'
-    await drop(desk, list)
+    await drop(desk, 'SKU,On hand\nDI,12\nTW,10')
     await see(desk, '10 → 12')
     const buyer = await newBuyer(visit().cluster.report)
     for (const { id } of await items()) await buyer.addToCart(id, 3)
     await buyCart(buyer)
     await press(desk, 'Update 1 product')
-    await see(desk, 'To subtract them, drop the same file again.')
-    await see(desk, 'Open orders still need 3 units')
-
-    await drop(desk, list)
-    await desk.getByLabel('Subtract the units of open orders').check()
-    await press(desk, 'Update 1 product')
+    await see(desk, '1 product updated.')
     await expect.poll(items).toMatchObject([{ quantity: 9 }, { quantity: 7 }])
   })
 

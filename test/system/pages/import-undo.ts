@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { lamp } from '../../../operations/demo/people.ts'
 import { buyCart, newBuyer } from '../../e2e/people.ts'
-import { press, see, type Visit } from './browser.ts'
+import { look, press, see, type Visit } from './browser.ts'
 import { drop, openDesk } from './import.ts'
 
 export function undoTests(visit: () => Visit): void {
@@ -25,6 +25,37 @@ export function undoTests(visit: () => Visit): void {
     await press(desk, 'Undo the import')
     await see(desk, /Check the stock of .Hoe.: you have changed it since the import/)
     expect(await items()).toMatchObject([{ name: 'Hoe', quantity: 10 }, { name: 'Spade' }])
+  })
+
+  it('asks about a refill, and undoes all runs of the same file [I23]', async () => {
+    const { desk, items } = await openDesk(visit())
+    const list = (price: number) => `name,sku,price,quantity\nMug,M,${price},11\nJug,J,${price},4`
+    const offers = async () => (await items()).flatMap((one) => [one.price.amount, one.quantity])
+    await drop(desk, list(6))
+    await press(desk, 'Add 2 products')
+    await see(desk, '2 products added.')
+    const buyer = await newBuyer(visit().cluster.report)
+    await buyer.addToCart((await items())[0]?.id ?? '', 3)
+    await buyCart(buyer)
+
+    await drop(desk, list(7))
+    await see(desk, 'Is this a new count?')
+    await look(desk, 'desk-import-refill')
+    await press(desk, 'Update 2 products')
+    await see(desk, /Until you answer, the lower count applies/)
+    await see(desk, '2 products updated.')
+    expect(await offers()).toEqual([700, 8, 700, 4])
+    await drop(desk, list(7))
+    await desk.getByLabel('Yes, I have counted or refilled').check()
+    await desk.getByLabel('No, only those for sale').check()
+    await press(desk, 'Update 1 product')
+    await see(desk, '1 product updated.')
+    expect(await offers()).toEqual([700, 11, 700, 4])
+
+    await press(desk, 'Undo')
+    await press(desk, 'Undo the import')
+    await see(desk, /2 products changed back\. Your earlier import of .spring\.csv. stays/)
+    expect(await offers()).toEqual([600, 8, 600, 4])
   })
 
   it('brings no sold unit back when the undone file is imported again [I23]', async () => {

@@ -1,9 +1,14 @@
 /** The questions of an import about this very file, and the ways to answer them. */
-import type { LineDoubt } from '../../../seller/import/plan/types.ts'
+import type { LineDoubt, PlanOptions } from '../../../seller/import/plan/types.ts'
 import type { PriceQuestion, Question } from '../../../seller/import/read/catalogue.ts'
 import { excerpt } from '../../../seller/import/read/report.ts'
-import type { Outcome } from '../../../seller/import/run.ts'
-import { decisionsOf, neededOf, withSample } from '../../../seller/import/summary.ts'
+import { hasOpenDoubts, type Outcome } from '../../../seller/import/run.ts'
+import {
+  decisionsOf,
+  type StockQuestion,
+  stockQuestionsOf,
+  withSample,
+} from '../../../seller/import/summary.ts'
 import { Button, Notice } from '../../kit/components.tsx'
 import { counted, sentence } from '../../kit/words.ts'
 import type { OnColumn } from './answers/answers.ts'
@@ -16,9 +21,12 @@ type DecisionsProps = {
   readonly onColumn?: OnColumn
 }
 
-/** Before the import, what the seller can confirm is shown by Confirmation instead. */
+/** Before the import, what the seller can confirm is shown by Confirmation and StockQuestions. */
 export function Decisions({ outcome, onColumn }: DecisionsProps) {
   const decisions = decisionsOf(outcome).filter(({ confirms }) => !(confirms && onColumn))
+  for (const { isOpen, text, entries, more } of onColumn ? [] : stockQuestionsOf(outcome)) {
+    if (isOpen) decisions.push({ text, entries, more })
+  }
   if (decisions.length === 0) return null
   return (
     <Notice tone="warning">
@@ -36,7 +44,7 @@ export function Decisions({ outcome, onColumn }: DecisionsProps) {
           <a href="/items?availability=draft">Products</a>, and publish them there.
         </p>
       )}
-      {!onColumn && outcome.doubts.length > 0 && (
+      {!onColumn && hasOpenDoubts(outcome) && (
         <p>To answer these questions, or after you have corrected the file, drop it here again.</p>
       )}
     </Notice>
@@ -88,9 +96,8 @@ type ConfirmationProps = Confirmable & { readonly onChange: (isConfirmed: boolea
 
 export function Confirmation({ question, doubts, isConfirmed, onChange }: ConfirmationProps) {
   const { title, agreement } = wording[question]
-  const count = (effect: LineDoubt['effect']) =>
-    doubts.filter((one) => one.effect === effect).length
-  const [kept, drafts] = [count('kept'), count('draft')]
+  const kept = doubts.filter(({ effect }) => effect === 'kept').length
+  const drafts = doubts.length - kept
   const effects = [
     kept > 0 && `Without it, the old price stays for ${counted(kept, 'product')}.`,
     drafts > 0 && `Without it, ${counted(drafts, 'product')} cannot go on sale.`,
@@ -119,40 +126,38 @@ export function Confirmation({ question, doubts, isConfirmed, onChange }: Confir
   )
 }
 
-type OpenOrdersProps = {
-  readonly outcome: Outcome
-  readonly isSubtracted: boolean
-  readonly onChange: (isSubtracted: boolean) => void
+const choices: Record<StockQuestion['option'], readonly [yes: string, no: string]> = {
+  isNewCount: ['Yes, I have counted or refilled', 'No, these are the old quantities'],
+  countsAgain: ['Yes, it is a new count', 'No, keep the stock as it is'],
+  subtractsOpenUnits: ['Yes, subtract the units of open orders', 'No, only those for sale'],
 }
 
-export function OpenOrders({ outcome, isSubtracted, onChange }: OpenOrdersProps) {
-  const needed = neededOf(outcome)
-  if (needed === undefined) return null
-  return (
-    <Notice tone={isSubtracted ? 'good' : 'warning'}>
-      <div class="stack tight">
-        <ul class="findings decisions" aria-label="Open orders">
-          <Cause {...needed} text={sentence(needed.text)} />
+type StockProps = {
+  readonly outcome: Outcome
+  readonly options: PlanOptions
+  readonly onAnswer: (option: StockQuestion['option'], answer: boolean) => void
+}
+
+export function StockQuestions({ outcome, options, onAnswer }: StockProps) {
+  return stockQuestionsOf(outcome).map(({ option, question, isOpen, text, entries, more }) => (
+    <Notice key={option} tone={isOpen ? 'warning' : 'plain'}>
+      <div class="stack tight" role="radiogroup" aria-label={question}>
+        <strong>{question}</strong>
+        <ul class="findings decisions">
+          <Cause text={sentence(text)} {...{ entries, more }} />
         </ul>
-        <Option isOn={isSubtracted} onChange={onChange}>
-          Subtract the units of open orders
-        </Option>
-        <small>Do so if you have counted what is on your shelves, sold or not.</small>
+        {[true, false].map((answer, at) => (
+          <label key={String(answer)} class="tick">
+            <input
+              type="radio"
+              name={option}
+              checked={options[option] === answer}
+              onChange={() => onAnswer(option, answer)}
+            />
+            <span>{choices[option][at]}</span>
+          </label>
+        ))}
       </div>
     </Notice>
-  )
-}
-
-/** After the import, for units of open orders that it has not subtracted. */
-export function StillNeeded({ outcome }: { readonly outcome: Outcome }) {
-  const needed = neededOf(outcome)
-  if (needed === undefined || outcome.needed.some(({ isSubtracted }) => isSubtracted)) return null
-  return (
-    <Notice tone="warning">
-      <ul class="findings decisions" aria-label="Open orders">
-        <Cause {...needed} text={sentence(needed.text)} />
-      </ul>
-      <p>To subtract them, drop the same file again.</p>
-    </Notice>
-  )
+  ))
 }

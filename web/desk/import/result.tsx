@@ -2,7 +2,7 @@
 import type { Outcome } from '../../../seller/import/run.ts'
 import { Notice } from '../../kit/components.tsx'
 import { counted } from '../../kit/words.ts'
-import { Decisions, StillNeeded } from './decisions.tsx'
+import { Decisions } from './decisions.tsx'
 import { Problems, Shortfalls, takeFocus } from './summary.tsx'
 
 export type Ended = { readonly outcome: Outcome; readonly shortfalls: readonly string[] }
@@ -19,7 +19,6 @@ export function Result({ outcome, shortfalls }: Ended) {
         </p>
       </Shortfalls>
       <Decisions outcome={outcome} />
-      <StillNeeded outcome={outcome} />
       <Notice tone="good">
         {!onlyUpdated && `${counted(created, 'product')} added.`}
         {drafts > 0 && ` Not published: ${counted(drafts, 'new draft')}.`}

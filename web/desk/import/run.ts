@@ -1,4 +1,6 @@
 /** Carries out an import at the desk, remembers what it has changed, and takes that back. */
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
 import { signal } from '@preact/signals'
 import { parseItemId } from '../../../common/ids.ts'
 import { batchLimits } from '../../../roles/api/batch-limits.ts'
@@ -30,6 +32,10 @@ export type Import = {
   readonly reversals?: readonly Reversal[]
   /** Pages up to 0.4.0 did not store it. */
   readonly unanswered?: Unanswered | undefined
+  /** Of the file's bytes. Pages up to 0.5.0 did not store it, nor the next one. */
+  readonly digest?: string
+  /** The name of the file that was imported before it. */
+  readonly follows?: string | undefined
 }
 
 /** The batch of new items that was under way. Those that have arrived are newer than the import. */
@@ -65,7 +71,8 @@ export async function runImport(prepared: Prepared): Promise<Outcome> {
   const { catalogue, plan } = prepared
   const { call } = forThisSeller()
   const open = unfinished.ofThisSeller()
-  const remember = undoRecorder(prepared)
+  const digest = bytesToHex(sha256(new Uint8Array(await prepared.file.arrayBuffer())))
+  const remember = await call(async () => undoRecorder(prepared, digest))
   const run = new ImportRun(catalogue, plan)
   const step = <Value>(work: () => Promise<Value>): Promise<Value> => {
     progress.value = `${run.sent.toLocaleString()} of ${counted(run.total, 'product')}`
@@ -107,22 +114,27 @@ function waitingForPictures(prepared: Prepared, { ids }: ImportRun): Waiting[] {
 /**
  * Takes the ids of the file's items. Those that are newer than the import's first attempt are its
  * own. So the undo is whole after an interruption, even if an answer was lost. `sending`: the items
- * whose ids are yet to come.
+ * whose ids are yet to come. The same file again, as for answering a question, is part of the same
+ * import, unless it is a new count.
  */
-function undoRecorder({ file, own, plan }: Prepared) {
+function undoRecorder({ file, own, plan }: Prepared, digest: string) {
   const [last, open] = [lastImport.ofThisSeller(), unfinished.ofThisSeller()]
   const name = JSON.stringify([forThisSeller().sellerId, file.name, file.size])
   const begun = open.read() ?? formerUnfinished.read()
   const goesOn = begun?.file === name
   const newestSerial = goesOn ? begun.newestSerial : serialOf(own.at(-1)?.id ?? '')
-  const reversals = reversalsOf(plan, own, goesOn ? last.read()?.reversals : [])
+  const before = last.read()
+  const isRecount = plan.repeats.some(({ isSameFile, isTaken }) => isSameFile && isTaken)
+  const joined = goesOn || (before?.digest === digest && !isRecount) ? before : undefined
+  const follows = joined ? joined.follows : before?.fileName
+  const reversals = reversalsOf(plan, own, joined?.reversals)
   open.write({ file: name, newestSerial })
-  const added = new Set<string>()
+  const added = new Set(joined?.ids)
   return (ids: readonly string[], sending?: readonly ItemRequest[]): void => {
     for (const id of ids) if (serialOf(id) > newestSerial) added.add(id)
     const hasChanged = added.size > 0 || reversals.length > 0
     const unanswered = sending && { keys: sending.map(keyOf), newestSerial }
-    const record = { fileName: file.name, ids: [...added], reversals, unanswered }
+    const record = { fileName: file.name, ids: [...added], reversals, unanswered, digest, follows }
     last.write(hasChanged ? record : undefined)
   }
 }

@@ -58,6 +58,7 @@ function warningOf(warnings: StockWarnings): string {
 function Undoing({ last, onUndone, onClose }: Props & { readonly last: Import; onClose(): void }) {
   const { isBusy, run } = useAction(toastProblem)
   const { ids, reversals = [] } = last
+  const stays = last.follows ? ` Your earlier import of ${isolated(last.follows)} stays.` : ''
   const undo = () =>
     run(async () => {
       const { removed, drafted, restored, refused, warnings } =
@@ -72,7 +73,9 @@ function Undoing({ last, onUndone, onClose }: Props & { readonly last: Import; o
       // It names products to look at, so it stays for as long as a problem does.
       if (warning !== '') toast(warning, 'bad')
       if (refused === 0)
-        return toast(`The import is undone: ${listed(effects) || 'nothing of it was left'}.`)
+        return toast(
+          `The import is undone: ${listed(effects) || 'nothing of it was left'}.${stays}`,
+        )
       const rest = `${counted(refused, 'product')} cannot be changed back. Check them under Products`
       toastProblem(new Error(`${listed(effects)}, but ${rest}`))
     })
@@ -96,6 +99,7 @@ function Undoing({ last, onUndone, onClose }: Props & { readonly last: Import; o
           back. Sold units stay sold. Pictures stay, and so does what you have changed since.
         </p>
       )}
+      {stays && <p>{stays}</p>}
       <div class="row">
         <Button look="danger" isBusy={isBusy} onClick={undo}>
           Undo the import

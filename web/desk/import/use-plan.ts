@@ -1,7 +1,6 @@
 /** Plans the import of a file anew whenever the seller answers a question. It sends nothing. */
 import { useMemo, useState } from 'preact/hooks'
-import type { CatalogueItem as OwnItem } from '../../../seller/api.ts'
-import { listOpenUnits } from '../../../seller/import/open-units.ts'
+import { readShop, type Shop, withEditsSince } from '../../../seller/import/open-units.ts'
 import { planImport } from '../../../seller/import/plan/plan.ts'
 import type { Plan, PlanOptions } from '../../../seller/import/plan/types.ts'
 import {
@@ -14,17 +13,9 @@ import { settings } from '../../kit/market.ts'
 import { seller, session } from '../seller.ts'
 import { type Answers, quantityIn } from './answers/answers.ts'
 import type { Confirmable } from './decisions.tsx'
-import { loadOwnItems } from './this-seller.ts'
 
-/** What the seller has, to compare a file with. */
-export type Shop = Pick<PlanOptions, 'openUnits'> & { readonly own: readonly OwnItem[] }
-
-/** Open orders matter only to a file with counts. */
-export async function loadShop(hasCounts: boolean): Promise<Shop> {
-  const own = await loadOwnItems()
-  if (!hasCounts || own.length === 0) return { own }
-  return { own, openUnits: await session.call(() => listOpenUnits(seller)) }
-}
+export const loadShop = (hasCounts: boolean): Promise<Shop> =>
+  session.call(() => readShop(seller, hasCounts))
 
 type Inputs = {
   readonly catalogue: Catalogue
@@ -43,64 +34,51 @@ type Planned = {
   readonly confirmables: readonly Confirmable[]
 }
 
-type Confirm = (question: PriceQuestion, isConfirmed: boolean) => void
-type Confirmed = Pick<Inputs, 'catalogue' | 'shop'> & { questions: readonly PriceQuestion[] }
+/** The answers that hold only for this very file. */
+type Given = Pick<PlanOptions, 'isNewCount' | 'countsAgain'> & {
+  readonly confirmed: readonly PriceQuestion[]
+}
 
-const noQuestions: readonly PriceQuestion[] = []
+const noneGiven: Given = { confirmed: [] }
 
-export function usePlan(inputs: Inputs): Planned & { readonly confirm: Confirm } {
+export function usePlan(inputs: Inputs) {
   const { catalogue, shop, answers, publish, isNextVersion } = inputs
-  const [given, setGiven] = useState<Confirmed>()
-  // A confirmation is for the prices that the seller has seen, so another reading ends it.
-  const confirmed =
-    given?.catalogue === catalogue && given.shop === shop ? given.questions : noQuestions
+  const [seen, setSeen] = useState({ catalogue, shop, given: noneGiven })
+  // An answer is for the values that the seller has seen, so another reading ends it.
+  const given = seen.catalogue === catalogue && seen.shop === shop ? seen.given : noneGiven
   const { categories, defaultCategory, quantity, update, subtractsOpenUnits } = answers
   const choices = [categories, defaultCategory, quantityIn(quantity), update, subtractsOpenUnits]
   const planned = useMemo(
-    () => planOf(inputs, confirmed),
-    [catalogue, shop, publish, isNextVersion, confirmed, ...choices],
+    () => planOf(inputs, given),
+    [catalogue, shop, publish, isNextVersion, given, ...choices],
   )
-  const confirm: Confirm = (question, isConfirmed) => {
-    const others = confirmed.filter((one) => one !== question)
-    setGiven({ catalogue, shop, questions: isConfirmed ? [...others, question] : others })
+  const give = (more: Partial<Given>) => setSeen({ catalogue, shop, given: { ...given, ...more } })
+  const confirm = (question: PriceQuestion, isConfirmed: boolean): void => {
+    const others = given.confirmed.filter((one) => one !== question)
+    give({ confirmed: isConfirmed ? [...others, question] : others })
   }
-  return { ...planned, confirm }
+  return { ...planned, confirm, give }
 }
 
-/** A second attempt must send the same counts, or those that have arrived would apply again. */
-const sentPlans = new WeakMap<Plan, Plan>()
-
-/**
- * The plan to send. A count replaces the stock, also if units were sold during the preview. So it
- * notes the orders that are open now, and the seller can still subtract them afterwards.
- */
-export async function withLatestOrders(
-  { plan, options }: Pick<Planned, 'plan' | 'options'>,
+/** What to send. A count is a change of the stock, so it must know the edits since the preview. */
+export async function latestPlan(
+  { plan, options }: Planned,
   { catalogue, shop }: Pick<Inputs, 'catalogue' | 'shop'>,
-): Promise<Plan> {
-  const replaced = plan.edits.filter(({ edit }) => edit.count?.units !== undefined)
-  if (replaced.length === 0 || options.subtractsOpenUnits) return plan
-  const sent = sentPlans.get(plan)
-  if (sent !== undefined) return sent
-  const latest = await session.call(() => listOpenUnits(seller))
-  const openUnits = new Map(shop.openUnits)
-  for (const { edit } of replaced) {
-    openUnits.set(edit.id, Math.max(latest.get(edit.id) ?? 0, openUnits.get(edit.id) ?? 0))
-  }
-  const anew = planImport(catalogue, shop.own, { ...options, openUnits })
-  sentPlans.set(plan, anew)
-  return anew
+): Promise<Pick<Shop, 'own'> & { readonly plan: Plan }> {
+  if (!options.update || shop.openUnits === undefined) return { plan, own: shop.own }
+  const { own, openUnits } = withEditsSince(shop, await loadShop(true))
+  return { plan: planImport(catalogue, own, { ...options, openUnits }), own }
 }
 
-function planOf(inputs: Inputs, confirmed: readonly PriceQuestion[]): Planned {
+function planOf(inputs: Inputs, given: Given): Planned {
+  const { confirmed } = given
   const { catalogue, shop, answers, publish, isNextVersion } = inputs
   const planWith = (options: PlanOptions): Plan => planImport(catalogue, shop.own, options)
   const wished: PlanOptions = {
     ...settings,
     update: answers.update ?? true,
     publish,
-    asks: true,
-    confirmed,
+    ...given,
     categories: Object.fromEntries(answers.categories),
     defaultCategory: answers.defaultCategory,
     defaultQuantity: quantityIn(answers.quantity),
@@ -112,12 +90,10 @@ function planOf(inputs: Inputs, confirmed: readonly PriceQuestion[]): Planned {
   const onlyAdds = answers.update === undefined && !isNextVersion && first.newItems.length > 0
   const options = onlyAdds ? { ...wished, update: false } : wished
   const plan = onlyAdds ? planWith(options) : first
+  const { doubts: all } = confirmed.length > 0 ? planWith({ ...options, confirmed: [] }) : plan
   const confirmables = priceQuestions.flatMap((question): Confirmable | [] => {
-    const isConfirmed = confirmed.includes(question)
-    const others = confirmed.filter((one) => one !== question)
-    const asking = isConfirmed ? planWith({ ...options, confirmed: others }) : plan
-    const doubts = asking.doubts.filter(({ confirms }) => confirms === question)
-    return doubts.length > 0 ? { question, doubts, isConfirmed } : []
+    const doubts = all.filter(({ confirms }) => confirms === question)
+    return doubts.length > 0 ? { question, doubts, isConfirmed: confirmed.includes(question) } : []
   })
   return { options, plan, confirmables, outcome: new ImportRun(catalogue, plan).pretend() }
 }

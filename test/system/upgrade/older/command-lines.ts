@@ -5,6 +5,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import type { SellerClient } from '../../../../seller/api.ts'
+import { plan } from '../../../../seller/import/plan/testing.ts'
+import { ImportRun, listOwnItems } from '../../../../seller/import/run.ts'
 import { until } from '../../../../platform/until.ts'
 import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp, password, usd } from '../../../../operations/demo/people.ts'
@@ -49,6 +51,27 @@ export function commandLineTests(setting: () => Setting): void {
     expect(run(`buyer add ${id} 2`).status).toBe(0)
     expect(run('buyer cart').stdout).toContain('179.80 USD')
     expect(buy()).toMatchObject({ status: 0, stdout: expect.stringContaining('for 179.80 USD') })
+  })
+
+  it('take turns with our importer, and bring no unit back', async () => {
+    const list = (quantity: number) => `name,sku,price,quantity\nTin jug,TJ,11,${quantity}`
+    const jug = async () => (await listOwnItems(seller)).find(({ sku }) => sku === 'TJ')
+    const theirs = (quantity: number) => {
+      writeFileSync(pathOf('jugs.csv'), list(quantity))
+      run(`seller import ${pathOf('jugs.csv')} --update`)
+    }
+    const ours = async (quantity: number) => {
+      const planned = await plan(list(quantity), await listOwnItems(seller))
+      await new ImportRun(planned.file, planned).send(seller)
+    }
+    await ours(10)
+    await seller.changeUnits((await jug())?.id ?? '', -3)
+    theirs(10)
+    expect(await jug()).toMatchObject({ quantity: 7 })
+    theirs(12)
+    await seller.changeUnits((await jug())?.id ?? '', -3)
+    await ours(12)
+    expect(await jug()).toMatchObject({ quantity: 9, imported: { quantities: [12] } })
   })
 
   it('buy an item that was renamed in the cart only after the buyer has accepted it', async () => {

@@ -4,6 +4,8 @@ import { createBuyerClient } from '../../../../buyer/api.ts'
 import { goodCard, lamp, usd } from '../../../../operations/demo/people.ts'
 import { eventually } from '../../../../platform/until.ts'
 import { createSellerClient, type SellerClient } from '../../../../seller/api.ts'
+import { plan } from '../../../../seller/import/plan/testing.ts'
+import { ImportRun, listOwnItems } from '../../../../seller/import/run.ts'
 import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { placed } from '../../../e2e/checkout/shopping.ts'
 import { command } from '../../../e2e/commands.ts'
@@ -65,6 +67,33 @@ export async function beginClaim(cluster: TestCluster): Promise<Trial> {
       expect(status, stderr).toBe(0)
       await expectRepaid(1_300)
       expect(await shop.client.balance()).toMatchObject({ pending: usd(2_400) })
+    },
+  }
+}
+
+export async function beginImport(cluster: TestCluster): Promise<Trial> {
+  const seller = await newSeller(cluster.report)
+  const draft = { ...lamp, sku: 'L', quantity: 7, isDraft: true }
+  await seller.createItem({ ...draft, countId: '0010 v3>5 price?' })
+  const importAt = async (server: SellerClient): Promise<void> => {
+    const planned = await plan('sku,quantity\nL,4', await listOwnItems(server))
+    await new ImportRun(planned.file, planned).send(server)
+  }
+  return {
+    async expectSideBySide(): Promise<void> {
+      for (const url of cluster.report.sellers) {
+        const server = createSellerClient({ servers: [url], token: seller.token, attemptsMax: 1 })
+        onTestFinished(() => server.close())
+        await eventually(() =>
+          expect(importAt(server)).rejects.toMatchObject({ awaitsUpgrade: true }),
+        )
+      }
+    },
+    async expectAfterwards(): Promise<void> {
+      const imported = { quantities: [5, 10], exportVersion: 3, needed: 2, doubts: ['price'] }
+      expect(await listOwnItems(seller)).toMatchObject([{ quantity: 7, imported }])
+      await importAt(seller)
+      expect(await listOwnItems(seller)).toMatchObject([{ quantity: 4, doubts: ['price'] }])
     },
   }
 }

@@ -1,0 +1,151 @@
+/** Which files are a new count, and which are an old one again. */
+import { describe, expect, it } from 'vitest'
+import { withEditsSince } from '../../../seller/import/open-units.ts'
+import { exported, plan } from '../../../seller/import/plan/testing.ts'
+import { hasOpenDoubts } from '../../../seller/import/run.ts'
+import { type Answers, listOf, Shop } from './shop.ts'
+
+const weekly = (price: string, quantity = 11): string =>
+  `name,sku,price,quantity\nJam,JAM,${price},${quantity}`
+
+/** The units for sale afterwards, and whether a question is left. */
+async function stockAfter(shop: Shop, text: string, answers?: Answers): Promise<[number, boolean]> {
+  const { outcome } = await shop.import(text, answers)
+  return [shop.forSale, hasOpenDoubts(outcome)]
+}
+
+const ship = async (shop: Shop, units: number): Promise<void> => shop.ship(await shop.sell(units))
+
+/** It has imported 11 units, and 8 of them have left. */
+async function afterWeek(): Promise<Shop> {
+  const shop = await Shop.with(3)
+  await shop.import(weekly('4.00'))
+  await ship(shop, 8)
+  return shop
+}
+
+const edited = (shop: Shop, quantity: number): string =>
+  exported(shop.catalogue()).replace(/USD,\d+,/, `USD,${quantity},`)
+
+describe('another file with the same quantity [I23]', () => {
+  it('raises the stock only with an answer, and then once', async () => {
+    const shop = await afterWeek()
+    for (const _ of [1, 2]) expect(await stockAfter(shop, weekly('4.50'))).toEqual([3, true])
+    expect(await stockAfter(shop, weekly('4.50'), { isNewCount: true })).toEqual([11, false])
+    await ship(shop, 1)
+    expect(await stockAfter(shop, weekly('4.50'))).toEqual([10, false])
+    expect(await stockAfter(shop, weekly('4.50'), { isNewCount: true })).toEqual([10, false])
+  })
+
+  it('is a difference without an update', async () => {
+    const own = (await afterWeek()).catalogue()
+    const { differences } = await plan(listOf(11), own, { update: false })
+    expect(differences).toMatchObject([{ field: 'quantity', inShop: '3', inFile: '11' }])
+  })
+
+  it('is not asked about again once she has called it the old one', async () => {
+    const shop = await afterWeek()
+    expect(await stockAfter(shop, weekly('4.50'), { isNewCount: false })).toEqual([3, false])
+    expect(await stockAfter(shop, weekly('4.50'))).toEqual([3, false])
+  })
+
+  it('lowers the stock and says so, unless she calls it the old one', async () => {
+    const shop = await afterWeek()
+    await shop.changeByHand(27)
+    expect(await stockAfter(shop, weekly('4.20'), { isNewCount: false })).toEqual([30, false])
+    const { repeats } = await shop.import(weekly('4.50'))
+    expect([shop.forSale, repeats]).toMatchObject([11, [{ isTaken: true, isOpen: false }]])
+  })
+
+  it('brings no sold unit back through the answer about open orders', async () => {
+    const shop = await afterWeek()
+    await shop.import(weekly('4.10'), { isNewCount: true })
+    await shop.sell(2)
+    await shop.import(weekly('4.50'))
+    expect(await stockAfter(shop, weekly('4.50'), { subtractsOpenUnits: false })).toEqual([9, true])
+  })
+})
+
+it('a new quantity counts at once, and an earlier file is asked about [I23]', async () => {
+  const shop = await afterWeek()
+  expect(await stockAfter(shop, weekly('4.00', 12))).toEqual([12, false])
+  await ship(shop, 5)
+  expect(await stockAfter(shop, weekly('4.00'))).toEqual([7, true])
+})
+
+it.each([
+  weekly('4.00'),
+  `\ufeff${weekly('4.00').replaceAll('\n', '\r\n')}\r\n`,
+  'name;sku;price;quantity\n\n"Jam";JAM;4,0;11',
+])('the same list is named, and counts only if she says so: %j', async (text) => {
+  const shop = await afterWeek()
+  const { changes, repeats } = await shop.import(text)
+  expect([changes, repeats]).toMatchObject([[], [{ isSameFile: true, isOpen: false }]])
+  expect(await stockAfter(shop, text, { countsAgain: true })).toEqual([11, false])
+})
+
+it('a file that the stock agreed with is the same file later on', async () => {
+  const shop = await Shop.with(11)
+  await shop.import(weekly('4.00'))
+  await ship(shop, 1)
+  expect(await stockAfter(shop, weekly('4.00'), { isNewCount: true })).toEqual([10, false])
+})
+
+it('after the count of a program, a file raises the stock only with an answer', async () => {
+  const shop = await Shop.with(3)
+  await shop.editItems([{ id: '3-1', count: { id: 'Monday', units: 5 } }])
+  expect(await stockAfter(shop, listOf(9))).toEqual([5, true])
+  expect(await stockAfter(shop, listOf(4))).toEqual([4, false])
+})
+
+describe('an export [I24]', () => {
+  it('counts only if it was edited, and then once', async () => {
+    const shop = await afterWeek()
+    const [unchanged, text] = [exported(shop.catalogue()), edited(shop, 11)]
+    expect(await stockAfter(shop, text)).toEqual([11, false])
+    await ship(shop, 2)
+    for (const again of [text, unchanged]) expect(await stockAfter(shop, again)).toEqual([9, false])
+    expect(await stockAfter(shop, text.replace('Jam', 'Plum jam'))).toEqual([9, true])
+    expect(await stockAfter(shop, edited(shop, 11))).toEqual([11, false])
+  })
+
+  it('that is older than an imported one is asked about', async () => {
+    const shop = await afterWeek()
+    const older = edited(shop, 20)
+    await shop.changeByHand(1)
+    await shop.import(edited(shop, 15))
+    expect(await stockAfter(shop, older)).toEqual([15, true])
+  })
+
+  it('does not count a second time with the importer of 0.5.0', async () => {
+    const shop = await afterWeek()
+    await shop.import(edited(shop, 20))
+    await ship(shop, 5)
+    await shop.editItems([{ id: '3-1', count: { id: 'v2>20', units: 20 } }])
+    expect(shop.forSale).toBe(15)
+  })
+})
+
+describe('during the preview', () => {
+  it('another import makes the count fail, so the two do not add up', async () => {
+    const shop = await Shop.with(10)
+    const { changes } = await shop.preview(listOf(15))
+    await shop.import(listOf(20))
+    expect([await shop.editItems(changes), shop.forSale]).toMatchObject([
+      [{ status: 'invalid' }],
+      20,
+    ])
+  })
+
+  it.each([
+    ['a sale stays sold', (shop: Shop) => shop.sell(2), 13],
+    ['the same refill by hand is not added twice', (shop: Shop) => shop.changeByHand(5), 15],
+  ])('%s', async (_, meanwhile, left) => {
+    const shop = await Shop.with(10)
+    const seen = { own: shop.catalogue() }
+    await meanwhile(shop)
+    const { own } = withEditsSince(seen, { own: shop.catalogue() })
+    await shop.editItems((await plan(listOf(15), [...own])).changes)
+    expect(shop.forSale).toBe(left)
+  })
+})
