@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import type { CatalogueItem, SellerClient } from '../../seller/api.ts'
 import { listOwnItems } from '../../seller/import/run.ts'
+import { workbook } from '../../seller/import/read/testing.ts'
 import { photo } from '../../common/metadata/photo.fixture.ts'
 import { cleanPathOf, plainPicture, servePictures } from '../picture-server.ts'
 import type { TestCluster } from '../../lab/torture/cluster/temporary-cluster.ts'
@@ -38,13 +39,13 @@ export function importTests(cluster: () => TestCluster): void {
     return client
   }
 
-  function fileWith(text: string): string {
+  function fileWith(text: string | Uint8Array): string {
     const path = join(folder, `${uniqueName('items')}.csv`)
     writeFileSync(path, text)
     return path
   }
 
-  const run = (text: string, ...flags: string[]) =>
+  const run = (text: string | Uint8Array, ...flags: string[]) =>
     command(cluster(), 'seller', 'import', fileWith(text), ...flags)
 
   async function sell(item: CatalogueItem | undefined, units: number): Promise<void> {
@@ -95,11 +96,47 @@ export function importTests(cluster: () => TestCluster): void {
   it('reads other columns once they are mapped [I22]', async () => {
     const seller = await logIn()
     const text = 'Ware;Kosten;MwSt\nBecher;1.299,50;19'
-    expect(await run(text)).toMatchObject({ status: 2, stderr: expect.stringContaining('--map') })
+    const { status, stderr } = await run(text)
+    const flags = ["--map 'Ware=name'", "--map 'Kosten=price'", "--map 'MwSt=price'"]
+    expect([status, stderr.match(/(?<=\): )--map .*/g)]).toEqual([2, flags])
+    const coded = await run('SKU;Ware;Preis\nB;Becher;3')
+    expect([coded.status, coded.stderr]).toEqual([2, expect.stringContaining("--map 'Ware=name'")])
     await run(text, '--map', 'Ware=name', '--map', 'Kosten=price', '--map', 'MwSt=taxRate')
     expect(await listOwnItems(seller)).toMatchObject([
       { name: 'Becher', price: usd(129_950), taxRate: '19%' },
     ])
+  })
+
+  it('imports no sheet of several until they are chosen [I22]', needs(pseudoTerminal), async () => {
+    const seller = await logIn()
+    const sheet = (name: string) => [
+      ['Name', 'Price'],
+      [name, 7],
+    ]
+    const book = workbook({
+      Pots: sheet('Bowl'),
+      Tools: sheet('Rake'),
+      Toys: sheet('Top'),
+      Hats: sheet('Cap'),
+    })
+    const names = async () => (await listOwnItems(seller)).map(({ name }) => name)
+    const { status, stderr } = await run(book)
+    expect([status, await names()]).toEqual([2, []])
+    expect(stderr).toMatch(/--all-sheets.*\n *--sheet 'Pots'\n *--sheet 'Tools'/)
+    const { path: DATA_DIR } = cluster().directory
+    const terminal = openTerminal(
+      [process.execPath, assetPath('dist/launcher/main.js'), 'seller', 'import', fileWith(book)],
+      { environment: { DATA_DIR, XDG_STATE_HOME: join(DATA_DIR, 'sessions') } },
+    )
+    onTestFinished(terminal.close)
+    for (const question of ['all of them', 'Pots"\\?', 'Tools"\\?', 'Toys"\\?', 'Hats"\\?']) {
+      await terminal.see(new RegExp(question))
+      terminal.type(question.startsWith('Tools') ? 'y\r' : '\r')
+    }
+    expect([await terminal.ended(), await names()]).toEqual([0, ['Rake']])
+    expect((await run(book, '--sheet', 'Pots', '--sheet', 'Toys')).status).toBe(0)
+    expect(await names()).toEqual(['Rake', 'Bowl', 'Top'])
+    expect((await run(book, '--all-sheets')).stdout).toContain('1 put up, 3 imported before')
   })
 
   it('changes items only with --update, and brings no sold unit back [I23]', async () => {

@@ -2,14 +2,24 @@
 import { type Command, InvalidArgumentError } from 'commander'
 import { QUANTITY_MAX } from '../../../common/money.ts'
 import { confirm } from '../../../platform/terminal/confirm.ts'
+import { oneLine } from '../../../platform/terminal/style.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import type { Market } from '../../import/plan/compare.ts'
 import type { PlanOptions } from '../../import/plan/types.ts'
-import { type PriceQuestion, priceQuestions } from '../../import/read/catalogue.ts'
+import {
+  type Catalogue,
+  MissingColumns,
+  type PriceQuestion,
+  priceQuestions,
+  type ReadOptions,
+  SeveralSheets,
+  UnreadableFile,
+} from '../../import/read/catalogue.ts'
+import { excerpt } from '../../import/read/report.ts'
 import { categoryFinder } from '../../import/read/values/lists.ts'
 import type { Outcome } from '../../import/run.ts'
 import { decisionsOf, type Finding, stockQuestionsOf } from '../../import/summary.ts'
-import { sayFinding } from './import-outcome.ts'
+import { columnFlags, quoted, sayFinding } from './import-outcome.ts'
 
 export type AnswerFlags = {
   readonly category?: string
@@ -76,6 +86,41 @@ export function answersFrom(flags: AnswerFlags, { categoryNames }: Market): Answ
     isNewCount: flags.newCount,
     countsAgain: flags.countAgain,
   }
+}
+
+/** A terminal asks which sheets to read. Else throws UsageError, with the flags that would help. */
+export async function readOrAsk(
+  read: (sheets: ReadOptions['sheets']) => Promise<Catalogue>,
+  sheets: ReadOptions['sheets'],
+  asks: boolean,
+): Promise<Catalogue> {
+  try {
+    return await read(sheets)
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error
+    const chosen = asks && error instanceof SeveralSheets ? await askForSheets(error) : []
+    if (chosen.length > 0) return await readOrAsk(read, chosen, false)
+    throw new UsageError([error.message, ...flagsFor(error)].join('\n'))
+  }
+}
+
+async function askForSheets({ message, sheets }: SeveralSheets): Promise<readonly string[]> {
+  if (await confirm(`${message} Import all of them?`)) return sheets
+  const chosen: string[] = []
+  for (const name of sheets) if (await confirm(`Import "${excerpt(name)}"?`)) chosen.push(name)
+  return chosen
+}
+
+function* flagsFor(error: UnreadableFile): Generator<string> {
+  if (error instanceof SeveralSheets) {
+    yield 'To read all that are visible, add --all-sheets. Or add those that you want:'
+    for (const name of error.sheets) yield oneLine(`  --sheet ${quoted(name)}`)
+  }
+  if (!(error instanceof MissingColumns) || error.columns.length === 0) return
+  for (const field of error.missing) yield* columnFlags(field, error.columns)
+  const name = error.columns.find(({ field }) => field === 'name')?.name
+  const flag = name === undefined ? 'COLUMN=sku' : `${name}=ignore`
+  yield oneLine(`If it only updates items that you have, by their SKUs, add: --map ${quoted(flag)}`)
 }
 
 const wordings: Record<PriceQuestion, string> = {

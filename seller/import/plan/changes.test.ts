@@ -7,9 +7,9 @@ const items = [
   own(2, 'Ladle', { sku: 'L', price: usd(300) }),
 ]
 type Planned = Awaited<ReturnType<typeof plan>>
-const doubtsIn = ({ doubts }: Planned) => doubts.map(({ name, field }) => `${name} ${field}`)
-const warningsIn = ({ notes }: Planned) =>
-  notes.filter(({ kind }) => kind === 'decide').map(({ value }) => value)
+const doubtsIn = ({ doubts }: Planned) => [
+  ...new Set(doubts.map(({ name, field }) => `${name} ${field}`)),
+]
 
 describe('a plus sign', () => {
   const all = ['Whisk price', 'Whisk quantity', 'Ladle price', 'Ladle quantity']
@@ -27,11 +27,6 @@ describe('a plus sign', () => {
     ["Agora's own headers", 'sku,price,quantity\nW,+2.00,+3\nL,1.00,-4', {}],
     ['a catalogue', 'Name,Price,Stock\nWhisk,+2.00,+3\nLadle,1.00,4', {}],
     ['chosen columns', 'SKU,A,B\nW,+2.00,+3\nL,1.00,4', { map: { A: 'price', B: 'quantity' } }],
-    [
-      'remembered columns',
-      'SKU,A,B\nW,+2.00,+3\nL,1.00,4',
-      { remembered: { A: 'price', B: 'quantity' } },
-    ],
     ['an export', exported(items).replace('8.00', '+2.00').replace(',10,', ',+3,'), {}],
   ] as const)('puts its column in doubt in %s', async (_, text, options) => {
     const planned = await plan(text, items, { ...options, confirmed: ['jump', 'one price'] })
@@ -51,14 +46,14 @@ describe('a plus sign', () => {
     const planned = await plan('Name,Price,Stock\nWhisk,9,+3\nSieve,5,2', items)
     expect(planned.changes).toEqual([{ id: '3-1', price: usd(900) }])
     expect(planned.added).toMatchObject([{ name: 'Sieve', isDraft: true }])
-    expect(planned.doubts[0]?.message).toContain('the column "Stock" has +3 in line 2')
+    expect(planned.doubts[0]?.message).toContain('the column "Stock" has +3,')
   })
 
   it('at the end is a lower bound, which will do for stock only', async () => {
-    const planned = await plan('SKU,Price,Stock\nW,9+,20+\nL,4,', items)
-    expect(doubtsIn(planned)).toEqual(['Whisk price'])
-    expect(planned.changes).toMatchObject([{ count: { change: 10 } }, { price: usd(400) }])
-    expect(planned.changes[0]?.price).toBeUndefined()
+    const planned = await plan('SKU,Price,Stock\nW,9+,\nL,4,20+', items)
+    expect(planned.problems).toMatchObject([{ line: 2 }])
+    expect(planned.changes).toMatchObject([{ id: '3-2', price: usd(400) }])
+    expect(planned.differences).toContainEqual(expect.objectContaining({ inFile: '20' }))
   })
 })
 
@@ -79,13 +74,15 @@ describe('changes whose plus signs a spreadsheet has dropped', () => {
     },
   )
 
-  it('lower no price in a row that has another doubt only for new items', async () => {
+  it('lower no price in a row that has another doubt', async () => {
     const text = 'Name,SKU,Price,Bin\nWhisk,W,2,A\nWhisk,W2,2,B\nLadle,L,-1,C'
     expect((await plan(text, items)).changes).toEqual([])
   })
 
-  it('are not seen in a catalogue with a discount', async () => {
-    const planned = await plan('Name,Price\nWhisk,9\nLadle,3\nSieve,5\nVoucher,-5', items)
+  it('may be a discount in a catalogue, whose other prices the seller confirms', async () => {
+    const text = 'Name,Price\nWhisk,9\nLadle,3\nSieve,5\nVoucher,-5'
+    expect(await plan(text, items)).toMatchObject({ changes: [], added: [{ isDraft: true }] })
+    const planned = await plan(text, items, { confirmed: ['jump'] })
     expect([planned.changes, planned.doubts]).toEqual([[{ id: '3-1', price: usd(900) }], []])
     expect(planned.added.map(({ isDraft }) => isDraft)).toEqual([undefined])
   })
@@ -95,16 +92,27 @@ describe('changes whose plus signs a spreadsheet has dropped', () => {
     expect([planned.changes, doubtsIn(planned)]).toEqual([[], ['Whisk quantity', 'Ladle quantity']])
   })
 
-  it('look like oversold stock beside other counts, which applies with a warning', async () => {
+  it('look like oversold stock beside other counts, which is 0', async () => {
     const planned = await plan('SKU,Stock\nW,3\nL,-4', items)
     expect(planned.changes).toMatchObject([{ count: { change: -7 } }, { count: { change: -10 } }])
-    expect([planned.doubts, warningsIn(planned)]).toEqual([[], ['-4']])
+    expect(planned.doubts).toEqual([])
   })
 })
 
 it.each([
   ...['=6*1.1', '*1.1', '5%', '04. Mai', '4-May', 'Mar-50', '01.05.2027', '04.05.', '4/5'],
-  ...['2027-05-04', '6:50', '6⁵⁰', '12¹', '1½', '#VALUE!', '#WERT!', '#####', 'Err:502'],
+  ...[
+    '2027-05-04',
+    '6:50',
+    '6⁵⁰',
+    '12¹',
+    '1½',
+    '#VALUE!',
+    '#WERT!',
+    '#####',
+    'Err:502',
+    '1.23E+03',
+  ],
 ])('%s is neither a price nor a count', async (cell) => {
   for (const text of [
     `SKU,Price\nW,${cell}`,
@@ -117,9 +125,9 @@ it.each([
   }
 })
 
-it('warns of an exponent only where it hides digits', async () => {
-  const planned = await plan('SKU,Price,Stock\nW,1.2E+1,1.23E+03\nL,4.500000E+00,1.20E+01', items)
-  expect([planned.doubts, warningsIn(planned)]).toEqual([[], ['1.2E+1', '1.23E+03']])
+it('takes a number with an exponent if it has all its digits', async () => {
+  const { changes, problems } = await plan('SKU,Price\nW,1.200E+01\nL,4.5E+00', items)
+  expect([changes, problems]).toMatchObject([[{ price: usd(1_200) }, { price: usd(450) }], []])
 })
 
 it.each([

@@ -18,7 +18,7 @@ describe('a file that has SKUs for the first time', () => {
   })
 
   it.each([
-    ['nothing but the name agrees', 'name,price,sku\nChisel,30,C-1'],
+    ['it has another name', 'name,price,sku\nWide chisel,12,C-1'],
     ['it is in another condition', 'name,price,sku,condition\nChisel,12,C-1,used'],
   ])('adds an item if %s', async (_, text) => {
     const { added, changes } = await plan(text, await shop())

@@ -71,7 +71,7 @@ it('only a draft that waits for its price may jump unasked', async () => {
 })
 
 it('a price in doubt is not called a jump, too', async () => {
-  const planned = await plan('SKU,Price,Web price\nW,800,9', items)
+  const planned = await plan('SKU,Price,Selling price\nW,800,9', items)
   expect(planned.doubts.map(({ confirms }) => confirms)).toEqual([undefined])
   expect([pricesIn(planned), warningsIn(planned)]).toEqual([[], []])
 })

@@ -7,7 +7,7 @@ import type { CatalogueItem as OwnItem } from '../../api.ts'
 import type { CatalogueItem as Line } from '../read/catalogue.ts'
 import { slugOf } from '../read/listings/naming.ts'
 import { shorten } from '../read/values/text.ts'
-import { type Finding, Kinship } from './spoilt-codes.ts'
+import { listingNameOf } from './compare.ts'
 import { readMark } from './stock.ts'
 
 export type Matches = {
@@ -45,22 +45,13 @@ class Pairing {
   }
 }
 
-/**
- * Each way of finding an item goes through all lines before a less certain one gets its turn.
- * `suspected` has what a line may mean if its codes are spoilt, where that is still open.
- */
-export function matchLines(
-  lines: readonly Line[],
-  own: readonly OwnItem[],
-): Matches & { readonly suspected: ReadonlyMap<Line, readonly Finding[]> } {
+/** Each way of finding an item goes through all lines before a less certain one gets its turn. */
+export function matchLines(lines: readonly Line[], own: readonly OwnItem[]): Matches {
   const listings = groupBy(own, ({ handle }) => handle)
   const byId = new Map(own.map((item) => [item.id, item]))
   const bySku = new Map(own.map((item) => [item.sku, item]))
   const pairing = new Pairing(lines, own)
-  const kinship = new Kinship(lines, own)
-  const unclearHandles = kinship.unclearHandles(listings)
-  const listingOf = (handle = '') =>
-    unclearHandles.has(handle) ? [] : (listings.get(handle) ?? [])
+  const listingOf = (handle = '') => listings.get(handle) ?? []
   const listed = (handle: string, { options }: Line) =>
     listingOf(handle).find((item) => haveSameValues(item.options ?? [], options))
 
@@ -69,13 +60,7 @@ export function matchLines(
     // Another marketplace gives the same ids to other items.
     return item && readMark(exported, item) === 'of another item' ? undefined : item
   })
-  const ofIds = kinship.find('id', pairing.openLines(), [...pairing.free])
-  pairing.pairBy((line) => ofIds.get(line)?.item)
-  const ofSkus = kinship.find('sku', pairing.openLines(), [...pairing.free])
-  pairing.pairBy((line) => ofSkus.get(line)?.item)
-  pairing.pairBy((line) =>
-    line.sku && !ofSkus.get(line)?.isDistrusted ? bySku.get(line.sku) : undefined,
-  )
+  pairing.pairBy(({ sku }) => (sku ? bySku.get(sku) : undefined))
   pairing.pairBy((line) => (line.handle ? listed(line.handle, line) : undefined))
   // The listing gets one more option. Its items are the first lines with their values.
   pairing.pairBy(({ handle, options, id }) =>
@@ -83,46 +68,12 @@ export function matchLines(
       ({ options: fewer = [] }) => fewer.length > 0 && isAmong(fewer, options),
     ),
   )
-  const ofOptions = kinship.findByOptions(pairing.openLines(), ({ handle }) =>
-    listingOf(handle).filter((item) => pairing.free.has(item)),
-  )
-  pairing.pairBy((line) => ofOptions.get(line)?.item)
   pairing.pairBy((line) => (lacksIdentity(line) ? listed(derivedHandle(line), line) : undefined))
   pairing.pairBy((line) =>
     line.sku || line.options.length > 0 ? undefined : bySku.get(derivedSku(line)),
   )
   const ambiguous = pairByName(pairing)
-  pairWithFirstSku(pairing)
-  const withoutSku = pairing.openLines().filter((line) => !line.sku && !ambiguous.has(line))
-  const ofNames = kinship.find('name', withoutSku, [...pairing.free])
-  pairing.pairBy((line) => (line.handle ? undefined : ofNames.get(line)?.item))
-
-  const { itemOf, free } = pairing
-  const stillOpen = amongItems(free)
-  const suspected = new Map<Line, Finding[]>()
-  for (const line of lines) {
-    const ofHandle = unclearHandles.get(line.handle ?? '')
-    if (ofHandle && ofHandle.suspects.length > 1) {
-      // The reader may have made one product of the rows of several.
-      suspected.set(line, [{ ...ofHandle, fitting: [], isDistrusted: true }])
-    } else if (!itemOf.has(line)) {
-      const ofItems = [ofIds, ofSkus, ofOptions, ofNames].flatMap((all) => stillOpen(all.get(line)))
-      suspected.set(line, ofItems.concat(ofHandle ?? []))
-    }
-  }
-  return { itemOf, ambiguous, listings, suspected }
-}
-
-/** Returns a function that keeps a finding's `free` suspects, and drops a finding that has none. */
-function amongItems(free: ReadonlySet<OwnItem>): (finding: Finding | undefined) => Finding[] {
-  const cache = new Map<readonly OwnItem[], OwnItem[]>()
-  return (finding) => {
-    if (finding === undefined) return []
-    const suspects = cache.get(finding.suspects) ?? finding.suspects.filter((one) => free.has(one))
-    cache.set(finding.suspects, suspects)
-    const isOpen = suspects.length > 0 || finding.fitting.some((one) => free.has(one))
-    return isOpen ? [{ ...finding, suspects }] : []
-  }
+  return { itemOf: pairing.itemOf, ambiguous, listings }
 }
 
 const isAmong = (some: readonly Option[], all: readonly Option[]): boolean =>
@@ -135,17 +86,26 @@ export const lacksIdentity = ({ sku, handle }: Line): boolean => !sku && !handle
 
 export const folded = (name: string): string => name.toLowerCase()
 
+const conditionAndName = ({ name, condition = 'new' }: Described) => `${condition} ${folded(name)}`
+
 /** A used mug is not the new one of the same name, but one with another keyword is. */
 const likenesses: readonly Likeness[] = [
   { keyOf: descriptionOf, pairsInOrder: true },
   { keyOf: ({ name, category, condition = 'new' }) => `${condition} ${category} ${folded(name)}` },
-  { keyOf: ({ name, condition = 'new' }) => `${condition} ${folded(name)}` },
-  { keyOf: ({ name }) => folded(name), isFor: ({ condition }) => condition === undefined },
+  { keyOf: conditionAndName },
+  { keyOf: ({ name }) => folded(name), isFor: (line) => lacksIdentity(line) && !line.condition },
+  // A file may get its column of SKUs only after the first import.
+  {
+    keyOf: conditionAndName,
+    isFor: ({ sku, handle }) => !!sku && !handle,
+    takes: ({ sku, handle = '' }) => !sku && derivedEnding.test(handle),
+  },
 ]
 
 type Likeness = {
   readonly keyOf: (one: Described) => string
   readonly isFor?: (line: Line) => boolean
+  readonly takes?: (item: OwnItem) => boolean
   /** Several lines may take as many items, or fewer: nothing tells them apart. */
   readonly pairsInOrder?: true
 }
@@ -153,13 +113,17 @@ type Likeness = {
 /** Returns the lines that remain ambiguous. */
 function pairByName(pairing: Pairing): Matches['ambiguous'] {
   const ambiguous = new Map<Line, readonly OwnItem[]>()
-  for (const { keyOf, isFor = () => true, pairsInOrder } of likenesses) {
-    const lines = pairing.openLines().filter((line) => lacksIdentity(line) && isFor(line))
+  for (const { keyOf, isFor = lacksIdentity, takes = () => true, pairsInOrder } of likenesses) {
+    const lines = pairing.openLines().filter(isFor)
     if (lines.length === 0) continue
-    const candidates = groupBy(pairing.free, (item) => (item.options ? undefined : keyOf(item)))
+    const candidates = groupBy(pairing.free, (item) =>
+      takes(item) ? keyOf({ ...item, name: listingNameOf(item) }) : undefined,
+    )
     for (const [key, alike] of groupBy(lines, keyOf)) {
       const items = candidates.get(key) ?? []
-      const isClear = items.length <= alike.length && (pairsInOrder || alike.length === 1)
+      // A line without options may be any variant of a listing.
+      const isOneToOne = items.length <= alike.length && (pairsInOrder || alike.length === 1)
+      const isClear = isOneToOne && items.every(({ options }) => !options)
       for (const [at, line] of alike.entries()) {
         if (isClear || items.length === 0) ambiguous.delete(line)
         else ambiguous.set(line, items)
@@ -168,28 +132,6 @@ function pairByName(pairing: Pairing): Matches['ambiguous'] {
     }
   }
   return ambiguous
-}
-
-/**
- * A file may get its column of SKUs only after the first import. Its lines then mean the items of
- * their names that an import has put up without any code. But a name alone may be chance, so at
- * least one pair must also agree in its price or its barcode.
- */
-function pairWithFirstSku(pairing: Pairing): void {
-  const keyOf = ({ name, condition = 'new' }: Described): string => `${condition} ${folded(name)}`
-  const items = groupBy(pairing.free, (item) =>
-    !item.sku && !item.options && derivedEnding.test(item.handle ?? '') ? keyOf(item) : undefined,
-  )
-  const lines = groupBy(items.size > 0 ? pairing.openLines() : [], (line) =>
-    line.sku && !line.handle && line.options.length === 0 ? keyOf(line) : undefined,
-  )
-  const pairs = [...lines].flatMap(([key, [line, otherLine]]) => {
-    const [item, otherItem] = items.get(key) ?? []
-    return item && !otherLine && !otherItem ? { line, item } : []
-  })
-  const agrees = ({ line: { price, details }, item }: (typeof pairs)[number]): boolean =>
-    details.barcode && item.barcode ? details.barcode === item.barcode : price === item.price.amount
-  if (pairs.some(agrees)) for (const { line, item } of pairs) pairing.pair(line, item)
 }
 
 function descriptionOf({ name, category, keywords = [], condition = 'new' }: Described): string {

@@ -1,13 +1,21 @@
 import { expect, it } from 'vitest'
+import { decisionsOf } from '../summary.ts'
 import { own, plan, usd } from './testing.ts'
 
 const text = 'Name,SKU,Price,Scent\nSoap,S1,4,Rose\nSoap,S2,5,Pine'
 const soaps = [own(1, 'Soap', { sku: 'S1' }), own(2, 'Soap', { sku: 'S2' })]
 
-it('holds back new items that only an unread column tells apart, but no update', async () => {
+it('changes no price while only an unread column tells the items apart', async () => {
   expect((await plan(text)).doubts).toMatchObject([{ effect: 'draft' }, { effect: 'draft' }])
   const { doubts, changes } = await plan(text, soaps)
-  expect([doubts, changes]).toMatchObject([[], [{ price: usd(400) }, { price: usd(500) }]])
+  expect([doubts, changes]).toMatchObject([[{ effect: 'kept' }, { effect: 'kept' }], []])
+})
+
+it('leaves out such rows without SKUs, and asks', async () => {
+  const bare = 'Name,Price,Stock,Scent\nSoap,5,30,Pine\nSoap,4,2,Rose'
+  const { added, changes, outcome } = await plan(bare, [own(1, 'Soap', { price: usd(400) })])
+  expect([added, changes, outcome.invalid]).toEqual([[], [], 2])
+  expect(decisionsOf(outcome)).toMatchObject([{ question: { columns: ['Scent'] } }])
 })
 
 it('makes one listing of such items once the column is an option', async () => {

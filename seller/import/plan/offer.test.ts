@@ -43,32 +43,26 @@ describe('a doubt', () => {
   })
 
   it.each([
-    ['Status', 'Reorder', ''],
-    ['Unit', 'kg', ''],
-    ['Visible at fairs', 'no', 'yes'],
-  ])(
-    "from %s beside Agora's own headers holds back only new items",
-    async (column, cell, other) => {
-      const text = `name,price,quantity,sku,${column}\nMug,15,0,M,${cell}\nJar,3,1,J,${other}`
-      const { changes, doubts } = await plan(text, [mug])
-      expect(changes).toMatchObject([{ price: usd(1_500), count: { change: -10 } }])
-      expect(doubts).toEqual([])
-      const items = await imported(text)
-      expect(items[0]?.isDraft).toBe(true)
-      expect((await plan(text, items, { publish: true })).changes).toEqual([])
-    },
-  )
+    ['Status', 'Reorder', { price: usd(1_500) }],
+    ['Visible at fairs', 'no', { price: usd(1_500) }],
+    ['Unit', 'kg', { count: expect.anything() }],
+  ])("from %s holds back updates under Agora's own headers, too", async (column, cell, change) => {
+    const text = `name,price,quantity,sku,${column}\nMug,15,40,M,${cell}`
+    const { changes, doubts } = await plan(text, [mug])
+    expect([changes, doubts.length]).toEqual([[{ id: '3-1', ...change }], 1])
+    const items = await imported(text)
+    expect(items[0]?.isDraft).toBe(true)
+    expect((await plan(text, items, { publish: true })).changes).toEqual([])
+  })
 
-  it("about an empty quantity under Agora's own header holds back only new items", async () => {
-    const { changes, doubts } = await plan('name,price,quantity,In stock\nMug,12,,7', [mug])
-    expect([changes, doubts]).toEqual([[], []])
+  it('about an empty quantity beside another count gives a new item no default', async () => {
     const { added } = await plan('name,price,quantity,Stock\nMug,12,,0')
     expect(added).toMatchObject([{ isDraft: true, quantity: 0 }])
   })
 
-  it('about two counts of one item is not hidden by one that holds back only new items', async () => {
-    const text = 'sku,quantity,Visible at fairs\nM,3,no\nM,4,no\nJ,1,yes'
-    expect((await plan(text, [mug])).changes).toEqual([])
+  it.each([4, 3])('about two counts of one item, 3 and %i, takes neither', async (other) => {
+    const { changes, problems } = await plan(`sku,location,qty\nM,Quay,3\nM,Hill,${other}`, [mug])
+    expect([changes, problems]).toMatchObject([[], [{ line: 2 }, { line: 3 }]])
   })
 
   it('does not overwrite the prices that the seller has given to packs', async () => {

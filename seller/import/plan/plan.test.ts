@@ -97,13 +97,21 @@ describe('an item that the seller has', () => {
 describe('a table with sizes and no SKUs', () => {
   const aprons = [apron(1, 'S'), apron(2, 'L')]
 
-  it('may have one size of a listing, known or new', async () => {
-    const known = await plan('name,price,size\nApron,28,L', aprons)
-    expect(known).toMatchObject({ added: [], changes: [{ id: '3-2', price: usd(2_800) }] })
-    expect(known.notes.filter(({ field }) => field === 'option')).toEqual([])
-    expect((await plan('name,price,size\nApron,28,XL', aprons)).added).toMatchObject([
-      { handle: 'apron', options: [{ name: 'Size', value: 'XL' }] },
-    ])
+  it('does not double a listing of which it has only one size', async () => {
+    const planned = await plan('name,price,size\nApron,28,L', aprons)
+    expect(planned).toMatchObject({ added: [], changes: [], problems: [{ line: 2 }] })
+  })
+
+  it('takes no option from a variant that its SKU finds', async () => {
+    const options = (value: string) => [
+      { name: 'Size', value },
+      { name: 'Colour', value: 'Red' },
+    ]
+    const red = ['S', 'L'].map((size, at) =>
+      apron(at + 1, size, { sku: size, options: options(size) }),
+    )
+    const text = 'name,sku,price,size,colour\nApron,S,28,S,Red\nApron,L,12,L,Red'
+    expect((await plan(text, red)).changes).toEqual([{ id: '3-1', price: usd(2_800) }])
   })
 
   it('may give a listing a second colour', async () => {

@@ -57,6 +57,7 @@ export type Field =
   | 'counted'
   | 'oversold'
   | 'sold out'
+  | 'location'
 
 export type DecimalMark = '.' | ','
 
@@ -65,15 +66,10 @@ export type ReadOptions = Currency & {
   readonly limits: ItemLimits
   /** From a column's name, in any case, to its field. Null: the column is ignored. */
   readonly map?: Readonly<Record<string, MappableField | null>> | undefined
-  /**
-   * The answers for an earlier file with these columns. They count like `map`, which beats them. But
-   * they end no doubt about the values of this file, and they never make it unreadable.
-   */
-  readonly remembered?: ReadOptions['map']
   /** Decides `1.299` and `1,299` where the rest of the column does not. */
   readonly decimalMark?: DecimalMark | undefined
-  /** The name of a workbook's sheet. By default the first visible one that names the needed columns. */
-  readonly sheet?: string | undefined
+  /** Of a workbook, by name. `all` leaves out those that are hidden or have no numbers. */
+  readonly sheets?: readonly string[] | 'all' | undefined
 }
 
 export type Column = {
@@ -85,6 +81,8 @@ export type Column = {
   readonly sample: string
   /** The starts of its first three distinct values. */
   readonly samples: readonly string[]
+  /** In a workbook. */
+  readonly isHidden?: true
 }
 
 /**
@@ -94,12 +92,6 @@ export type Column = {
 export type Doubt = {
   readonly field: 'price' | 'quantity'
   readonly message: string
-  /** It makes a new item a draft, but does not hold back the update of one that the seller sells. */
-  readonly isOnlyForNew?: boolean
-  /** It stands only where a person can answer. A script gets a warning instead. */
-  readonly isOnlyIfAsked?: boolean
-  /** It stands only where it would lower the price of an item that the seller has. */
-  readonly isOnlyIfLower?: boolean
   /** The seller can end the doubt by confirming this question, once for the whole file. */
   readonly confirms?: PriceQuestion
 }
@@ -116,6 +108,8 @@ export type Question = {
   readonly field: Doubt['field'] | 'option' | 'status'
   readonly message: string
   readonly columns: readonly string[]
+  /** To ignore all of these answers it, too. */
+  readonly ignorable: readonly string[]
 }
 
 /** A field that the file does not give is undefined. In Agora's own layout, '' and [] mean none. */
@@ -124,8 +118,6 @@ export type CatalogueItem = {
   /** Of the listing, without the options. */
   readonly name: string
   readonly options: readonly Option[]
-  /** Such as a size that all rows of the listing have, so that the file alone makes it no option. */
-  readonly attributes?: readonly Option[] | undefined
   /** All variants of a listing have the same. It stays the same in the shop's next export. */
   readonly handle?: string | undefined
   readonly sku?: string | undefined
@@ -154,8 +146,12 @@ export type CatalogueItem = {
   readonly doubts?: readonly Doubt[] | undefined
 }
 
-/** A row of a list without names. It has an SKU, a barcode or an id, and a price or a quantity. */
-export type Update = Pick<CatalogueItem, 'line' | 'sku' | 'id' | 'quantity' | 'doubts'> & {
+/** A row of a list without names. It has an SKU, a barcode, an id, or a handle with its options. */
+export type Update = Pick<
+  CatalogueItem,
+  'line' | 'sku' | 'id' | 'handle' | 'quantity' | 'doubts'
+> & {
+  readonly options?: readonly Option[] | undefined
   readonly barcode?: string | undefined
   /** It only helps to find the item. */
   readonly name?: string | undefined
@@ -185,15 +181,10 @@ export type Note = {
   readonly value?: string | undefined
 }
 
-/** The message of the note about an item's `attributes`. */
-export const ATTRIBUTES_DROPPED = 'attributes that tell no variants apart are dropped'
-
 export type Catalogue = {
   /** `Shopify`, `Agora`, or `table` for a file of no known platform. */
   readonly layout: string
   readonly columns: readonly Column[]
-  /** Of a workbook. Empty for a text file. */
-  readonly sheets: readonly string[]
   /** The variants of a listing follow each other. */
   readonly items: readonly CatalogueItem[]
   /** Only of a list without names. Then there are no `items`. */
@@ -206,6 +197,17 @@ export type Catalogue = {
 /** Nothing of the file can be read. The message says why, and what to do. */
 export class UnreadableFile extends Error {
   override readonly name: string = 'UnreadableFile'
+}
+
+/** The seller has to say which sheets of a workbook are meant. */
+export class SeveralSheets extends UnreadableFile {
+  override readonly name = 'SeveralSheets'
+  readonly sheets: readonly string[]
+
+  constructor(message: string, sheets: readonly string[]) {
+    super(message)
+    this.sheets = sheets
+  }
 }
 
 /** No row names the needed columns. A `map` may help. */

@@ -1,34 +1,38 @@
 /** Finds the header of a sheet, and reads the rows below it that can be items. */
 import { type ReadOptions, ROWS_MAX, UnreadableFile } from './catalogue.ts'
-import { withGuesses } from './doubts/guesses.ts'
-import { findHeader, type HeaderSearch } from './find-header.ts'
+import { findHeader } from './find-header.ts'
 import type { Sheet, SheetRow } from './formats/sheet.ts'
 import type { Header } from './layouts/header.ts'
-import { isSameName, labelOf } from './layouts/headings.ts'
-import { excerpt, type Report } from './report.ts'
+import type { Report } from './report.ts'
 import { Samples } from './samples.ts'
-import { whyMisread, whyNoItem, whySpoilt } from './stray-rows.ts'
+import { whyMisread, whyNoItem, whyRounded } from './stray-rows.ts'
 import { Table } from './table.ts'
 import { currencyInRemark } from './values/currency.ts'
 
 /** Rows that may stand above the header, not counting empty ones. */
 const TITLE_ROWS_MAX = 30
 
-export type Found = { readonly table: Table; readonly samples: Samples }
+type Found = { readonly table: Table; readonly samples: Samples }
 
 /** Throws MissingColumns before more than the first rows are read. */
 export async function readTable(
   sheet: Sheet,
-  options: HeaderSearch,
+  options: ReadOptions,
   report: Report,
 ): Promise<Found> {
   const firstRows: SheetRow[] = []
   const readFirstRows = (): Found => {
-    const { header, line, below } = findHeader(firstRows, options)
+    // The byte order mark of UTF-8. Whatever has misread it has also made `Ã©` of each `é`.
+    if (/^(ï»¿|Ôªø|ď»ż|п»ї)/.test(firstRows[0]?.cells[0] ?? '')) {
+      throw new UnreadableFile(
+        'A spreadsheet has spoilt the letters of this file. Open the original as UTF-8, and edit that.',
+      )
+    }
+    const { header, line, below } = findHeader(firstRows, sheet, options)
     const above = firstRows.filter((row) => row.line < line)
-    const table = begin(header, above, options, report)
+    const table = begin(header, above, report)
     for (const row of below) addRow(table, row, sheet.delimiter, report)
-    return { table, samples: new Samples(below) }
+    return { table, samples: new Samples(below, sheet) }
   }
   let found: Found | undefined
   for await (const rows of sheet.rows) {
@@ -42,22 +46,7 @@ export async function readTable(
   return found ?? readFirstRows()
 }
 
-function begin(
-  header: Header,
-  above: readonly SheetRow[],
-  { map = {}, currency }: ReadOptions,
-  report: Report,
-): Table {
-  const [repeated] = header.repeated
-  if (repeated !== undefined) {
-    throw new UnreadableFile(
-      `The column "${excerpt(repeated)}" is there twice. Rename one of them.`,
-    )
-  }
-  for (const name of Object.keys(map)) {
-    if (header.names.some((one, place) => isSameName(labelOf(one, place), name))) continue
-    throw new UnreadableFile(`The file has no column "${excerpt(name)}" to map.`)
-  }
+function begin(header: Header, above: readonly SheetRow[], report: Report): Table {
   for (const { line, cells } of above) {
     report.leaveOut(line, 'above the names of the columns', cells.join(' '))
   }
@@ -66,7 +55,7 @@ function begin(
     .flatMap(({ cells }) => cells)
     .filter((cell) => /price|currency|preis|prix|precio|prezz|prij[sz]|preço/i.test(cell))
   const stated = [...header.names.filter((name) => name.includes('Currency=')), ...remarks]
-  return new Table(withGuesses(header, currency), stated.map(currencyInRemark).find(Boolean))
+  return new Table(header, stated.map(currencyInRemark).find(Boolean))
 }
 
 function addRow(table: Table, row: SheetRow, delimiter: string | undefined, report: Report): void {
@@ -74,9 +63,9 @@ function addRow(table: Table, row: SheetRow, delimiter: string | undefined, repo
   const reason = whyNoItem(cells, table)
   const fault =
     (delimiter === undefined ? undefined : whyMisread(row, table.header, delimiter)) ??
-    whySpoilt(row, table.header)
-  if (reason !== undefined) report.leaveOut(line, reason, cells.join(' '))
-  else if (fault !== undefined) report.refuse(line, fault)
+    whyRounded(row, table.header)
+  if (fault !== undefined) report.refuse(line, fault)
+  else if (reason !== undefined) report.leaveOut(line, reason, cells.join(' '))
   else {
     const used = table.header.sources.map(({ place, field }) => {
       const isNumeric = ['price', 'regular price', 'surcharge', 'quantity', 'taxRate'].includes(
@@ -84,6 +73,8 @@ function addRow(table: Table, row: SheetRow, delimiter: string | undefined, repo
       )
       return (isNumeric && numbers?.get(place)) || table.unescaped(cells[place] ?? '', field)
     })
+    for (const { place } of table.unread)
+      used.push(numbers?.get(place) ?? cells[place]?.trim() ?? '')
     table.rows.push({ line, cells: used, isHidden })
   }
   if (table.rows.length + report.problems.length + report.notes.length > ROWS_MAX) {

@@ -111,14 +111,26 @@ describe('columns', () => {
     expect([file.items[0]?.sku, doubted(file)]).toEqual(['H1', ['', '']])
   })
 
-  it('in another language give a table that is mapped by hand no SKUs, but its stock', async () => {
+  it('in another language are found beside those that are mapped', async () => {
     const map = { Artikel: 'name', Preis: 'price' } as const
     const { items } = await read('Artikelnummer;Artikel;Preis;Bestand\nH1;Hut;8;0', { map })
-    expect(items).toMatchObject([{ sku: undefined, quantity: 0 }])
+    expect(items).toMatchObject([{ sku: 'H1', quantity: 0 }])
   })
 
-  it('must not be there twice', async () => {
-    await expect(read('name,price,Price\nBowl,1,2')).rejects.toThrow('"Price" is there twice')
+  it.each(['name,price,price', 'Handle,Title,Variant Price,Variant Price'])(
+    'that are there twice can be told apart: %s',
+    async (header) => {
+      const text = lines(header, `${header.startsWith('Handle') ? 'bowl,' : ''}Bowl,1,2`)
+      const [second = '', first = ''] =
+        (await read(text)).questions[0]?.columns.toSorted().toReversed() ?? []
+      expect(second).toBe(`${first} (2)`)
+      const file = await read(text, { map: { [second]: 'price' } })
+      expect([offers(file), doubted(file)]).toEqual([[['Bowl', 200, undefined]], ['']])
+    },
+  )
+
+  it('that a spreadsheet has opened in another encoding make the file unreadable', async () => {
+    await expect(read('ï»¿name,price\nCafÃ© Cup,4')).rejects.toThrow('Open the original as UTF-8')
   })
 })
 
@@ -254,7 +266,7 @@ describe('rows that are refused', () => {
   })
 
   it('a second line for the same item, which the next import could not tell apart', async () => {
-    const file = await read(lines('name,price,sku', 'Mug,9,', 'Mug,2,', 'Mug,2,M2', 'Mug,2,M2'))
+    const file = await read(lines('name,price,sku', 'Mug,9,', 'Mug,9,', 'Mug,2,M2', 'Mug,2,M2'))
     expect(problems(file)).toEqual([
       expect.stringMatching(/^3: describes the same item as line 2/),
       expect.stringMatching(/^5: describes the same item as line 4/),
@@ -266,11 +278,11 @@ it('an SKU stays with its first item', async () => {
   const file = await read(
     lines('name,price,sku', 'Bowl,1,A', 'Jar,1,A', 'Cup,1,Größe', 'Pot,1,4.00638E+12'),
   )
-  expect(file.items.map(({ sku }) => sku)).toEqual(['A', undefined, undefined, '4.00638E+12'])
+  expect(file.items.map(({ sku }) => sku)).toEqual(['A', undefined, undefined])
+  expect(problems(file)).toEqual([expect.stringMatching(/^5: has 4.00638E\+12 in "sku"/)])
   expect(notes(file, 'changed')).toEqual([
     '3: imported without its SKU, which an earlier line has',
     '4: SKU dropped: it must be 1 to 64 ASCII characters',
-    '5: SKU looks like a number that a spreadsheet has rounded',
   ])
 })
 

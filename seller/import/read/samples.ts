@@ -1,6 +1,6 @@
 /** Keeps the first values of each column, and describes the columns of a table by them. */
 import type { Column } from './catalogue.ts'
-import type { SheetRow } from './formats/sheet.ts'
+import type { Sheet, SheetRow } from './formats/sheet.ts'
 import { labelOf } from './layouts/headings.ts'
 import { excerpt } from './report.ts'
 import type { Table } from './table.ts'
@@ -11,11 +11,13 @@ const SAMPLES_MAX = 3
 export class Samples {
   readonly #byPlace: (readonly string[] | undefined)[] = []
   readonly #filledAtFirst: ReadonlySet<number>
+  readonly #sheet: Sheet
 
   /** `firstRows`: those below the header that are read even if the file is refused. */
-  constructor(firstRows: readonly SheetRow[]) {
+  constructor(firstRows: readonly SheetRow[], sheet: Sheet) {
+    this.#sheet = sheet
     for (const row of firstRows) this.take(row)
-    this.#filledAtFirst = new Set(this.filledPlaces())
+    this.#filledAtFirst = new Set(this.#filledPlaces())
   }
 
   take({ cells }: SheetRow): void {
@@ -29,20 +31,28 @@ export class Samples {
   }
 
   /** The places of the columns that have a value. */
-  filledPlaces(): number[] {
+  #filledPlaces(): number[] {
     return this.#byPlace.flatMap((_, place) => place)
+  }
+
+  /** The names of the columns that have a value, but no effect. */
+  ignoredBy(table: Table): string[] {
+    const used = new Set(table.usedSlots().map(({ place }) => place))
+    const places = this.#filledPlaces().filter((place) => !used.has(place))
+    return places.map((place) => labelOf(table.header.names[place], place))
   }
 
   /** A column without a name counts only if the first rows fill it, so a refusal has it, too. */
   columnsOf(table: Table): Column[] {
-    const { names } = table.header
+    const { names, cells } = table.header
     return Array.from({ length: Math.max(names.length, this.#byPlace.length) }, (_, at) => at)
-      .filter((place) => names[place] || this.#filledAtFirst.has(place))
+      .filter((place) => cells[place] || this.#filledAtFirst.has(place))
       .map((place) => {
         const slot = table.slotAt(place)
         const field = slot?.isInCents ? 'price in cents' : slot?.field
         const samples = this.#byPlace[place] ?? []
-        return { name: labelOf(names[place], place), field, sample: samples[0] ?? '', samples }
+        const [name, isHidden] = [labelOf(names[place], place), this.#sheet.isColumnHidden?.(place)]
+        return { name, field, sample: samples[0] ?? '', samples, ...(isHidden && { isHidden }) }
       })
   }
 }

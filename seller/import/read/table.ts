@@ -1,23 +1,38 @@
 /** The rows of a file below its header, and their cells by field. */
-import type { Doubt, Field } from './catalogue.ts'
+import { detailNames } from '../../../common/item-details.ts'
+import type { Doubt, Field, Question } from './catalogue.ts'
 import type { SheetRow } from './formats/sheet.ts'
 import { type Header, listFields, type Source } from './layouts/header.ts'
+import type { Heading } from './layouts/headings.ts'
 import type { Layout } from './layouts/layout.ts'
 import { ownLayout, tableLayout } from './layouts/tables.ts'
 import { withoutEntities } from './values/html.ts'
+import { isPlaceholder } from './values/words.ts'
 
-/** It has one cell for each source of the header, so ignored columns take no memory. */
+/** It has one cell for each source of the header and for each of `unread`, but none for others. */
 export type Row = Pick<SheetRow, 'line' | 'cells' | 'isHidden'>
 
-export type Slot = Source & { readonly at: number }
+/** A column whose cell is `at` this index of a row. */
+export type Place = Heading & { readonly at: number }
+export type Slot = Source & Place
 
-const namingFields: readonly Field[] = ['name', 'sku', 'barcode', 'id']
+/** Each takes memory in every row, and time. */
+const UNREAD_MAX = 60
+const FIRST_VALUES_MAX = 1_000
+/** A list of updates changes none of these. */
+const descriptiveFields = ['name', 'category', 'keywords', 'condition', 'pictures', ...detailNames]
 const flagFields: readonly Field[] = ['status', 'availability', 'counted', 'oversold', 'sold out']
 
 export class Table {
   readonly layout: Layout
   readonly isOwn: boolean
+  /** It lacks names or prices, so it only updates items that the seller has. */
+  readonly isList: boolean
   readonly header: Header
+  /** The columns without a field that may raise a question. A platform's are known to raise none. */
+  readonly unread: readonly Place[]
+  /** By their messages. */
+  readonly questions = new Map<string, Question>()
   /** If the file states one for all of its prices. */
   readonly currency: string | undefined
   rows: Row[] = []
@@ -29,6 +44,11 @@ export class Table {
     this.header = header
     this.layout = header.layout
     this.isOwn = header.layout === ownLayout
+    this.isList = header.missing.length > 0
+    const mayAsk = this.layout === tableLayout || this.layout.isInventory
+    this.unread = header.unread
+      .slice(0, mayAsk ? UNREAD_MAX : 0)
+      .map((heading, at) => ({ ...heading, at: header.sources.length + at }))
     for (const [at, source] of header.sources.entries()) {
       this.#slots.set(source.field, [...this.slots(source.field), { ...source, at }])
     }
@@ -55,26 +75,24 @@ export class Table {
     return slots.sort((a, b) => a.at - b.at)[0]
   }
 
-  /**
-   * Whether both the field's column and one that names the items have Agora's own headers, letter
-   * for letter. Such a table was written for Agora, so no other column can be meant.
-   */
-  hasOwnHeader(field: Doubt['field']): boolean {
-    const isExact = (one: Field): boolean => this.slots(one)[0]?.name === one
-    return this.layout === tableLayout && isExact(field) && namingFields.some(isExact)
-  }
-
-  /** For a doubt that another column raises. Under Agora's own header, it stops no update. */
-  doubtByOtherColumn(row: Row, doubt: Doubt): void {
-    this.doubt(row, this.hasOwnHeader(doubt.field) ? { ...doubt, isOnlyForNew: true } : doubt)
-  }
-
-  /** A doubt that always stands is the only one that a row needs about its field. */
   doubt(row: Row, doubt: Doubt): void {
-    const earlier = this.#doubts.get(row) ?? []
-    if (earlier.some((one) => one.field === doubt.field && alwaysStands(one))) return
-    const kept = earlier.filter(({ field }) => field !== doubt.field || !alwaysStands(doubt))
-    this.#doubts.set(row, [...kept, doubt])
+    this.#doubts.set(row, [...(this.#doubts.get(row) ?? []), doubt])
+  }
+
+  /** The `field` of these rows is in doubt until the question is answered. */
+  ask(rows: readonly Row[], field: Doubt['field'], question: Question): void {
+    this.questions.set(question.message, question)
+    for (const row of rows) this.doubt(row, { field, message: question.message })
+  }
+
+  /** The first cells of a column that say something: enough to tell what it holds. */
+  firstValuesOf(place: Place): string[] {
+    const cells: string[] = []
+    for (const row of this.rows) {
+      const cell = cellAt(row, place)
+      if (cell && !isPlaceholder(cell) && cells.push(cell) === FIRST_VALUES_MAX) break
+    }
+    return cells
   }
 
   /** Undefined if the rows have none. */
@@ -110,20 +128,25 @@ export class Table {
       .filter(Boolean)
   }
 
-  /** Columns that never count, because a better one for their field is always filled. */
-  outranked(): Slot[] {
-    const hasOneValue = (field: Field) =>
-      !listFields.includes(field) && field !== 'category' && field !== 'keywords'
-    return [...this.#slots]
-      .flatMap(([field, slots]) => (hasOneValue(field) ? slots.slice(1) : []))
-      .filter((slot) => !this.rows.some((row) => this.filled(row, slot.field) === slot))
+  /** Without the columns that never count, because a better one for their field is always filled. */
+  usedSlots(): Slot[] {
+    const hasOneValue = (field: Field) => ![...listFields, 'category', 'keywords'].includes(field)
+    return this.allSlots().filter((slot) => {
+      if (this.isList && slot.field !== 'barcode' && descriptiveFields.includes(slot.field))
+        return false
+      return (
+        !hasOneValue(slot.field) || this.rows.some((row) => this.filled(row, slot.field) === slot)
+      )
+    })
   }
 
   /** A cell's text, without what the platform or a spreadsheet has added to protect it. */
   unescaped(cell: string, field: Field): string {
     const text = cell.trim()
     if (text === '') return text
-    if (flagFields.includes(field) && /\d/.test(text)) return plainFlag(text)
+    // A spreadsheet writes -1 also as `'-1` or `-1.0`.
+    if (flagFields.includes(field) && /\d/.test(text))
+      return text.replace(/^'?(-?\d)[.,]0+$|^'/, '$1')
     if (this.isOwn) return text.startsWith("'") ? cell.trimStart().slice(1) : text
     // Items are known again by these, so they must not change between two imports of a table.
     if (this.layout === tableLayout && (field === 'sku' || field === 'name')) return text
@@ -141,18 +164,8 @@ export class Table {
   }
 }
 
-const alwaysStands = ({ isOnlyForNew, isOnlyIfLower, confirms }: Doubt): boolean =>
-  !isOnlyForNew && !isOnlyIfLower && confirms === undefined
-
-export function cellAt(row: Row, slot: Slot | undefined): string {
+export function cellAt(row: Row, slot: Place | undefined): string {
   return slot === undefined ? '' : (row.cells[slot.at] ?? '')
-}
-
-/** Spreadsheets write a -1 also as `'-1`, `-1.0`, `−1` or `(1)`. */
-function plainFlag(text: string): string {
-  const digit = /^'?[-−(]?(\d)([.,]0+)?(e[+-]?0+)?[-)]?$/i.exec(text)?.[1]
-  if (digit === undefined) return text
-  return /^'?[-−(]|-$/.test(text) ? `-${digit}` : digit
 }
 
 /** `\n` is a line break, and `\\n` is a backslash and an n. */

@@ -80,7 +80,9 @@ export function notes(catalogue: Catalogue, kind: Note['kind']): string[] {
 
 /** For each item or update, the fields that are in doubt. */
 export function doubted({ items, updates }: Catalogue): string[] {
-  return [...items, ...updates].map(({ doubts = [] }) => doubts.map(({ field }) => field).join())
+  return [...items, ...updates].map(({ doubts = [] }) =>
+    [...new Set(doubts.map(({ field }) => field))].join(),
+  )
 }
 
 export function problems(catalogue: Catalogue): string[] {

@@ -120,7 +120,7 @@ export function importAnswerTests(visit: () => Visit): void {
 
     const longer = [...menu, 'Bun,1.90,From the oven', 'Recipes,14.00,To read']
     await pick(desk, 'menu.csv', longer)
-    await see(desk, /You have not chosen a category for ".To read.", so/)
+    await see(desk, "1 new item has none of the marketplace's categories")
     expect(await chosenFor(desk, /From the oven/)).toBe('Everyday')
     await choose(desk, /To read/, 'Books')
     await quantity.fill('25')
@@ -128,8 +128,7 @@ export function importAnswerTests(visit: () => Visit): void {
     await see(desk, '2 products added.')
 
     await pick(desk, 'menu.csv', [...longer, 'Mocha,4.20,Hot drinks'])
-    await desk.getByText('Show or forget these answers').click()
-    await see(desk, '25 for each new product')
+    await expect.poll(() => quantity.inputValue()).toBe('25')
     await look(desk, 'desk-import-earlier-answers')
     await press(desk, 'Forget these answers')
     await see(desk, '1 new item has no count in the file')
@@ -218,29 +217,36 @@ export function importAnswerTests(visit: () => Visit): void {
     ])
   })
 
-  it('asks for the sheet again if the sheets of the next workbook have different prices [I22]', async () => {
+  it('asks for the sheets of each workbook, and takes one or all [I22]', async () => {
     const { desk, items } = await openDesk(visit())
-    const sheet = (price: number) => [
+    const sheet = (name: string, price: number) => [
       ['Toode', 'Hind'],
-      ['Korv', price],
+      [name, price],
     ]
-    const pickBook = (retail: number) =>
+    const pickBook = (price: number) =>
       desk.getByLabel('Choose a catalogue file').setInputFiles({
         name: 'hinnad.xlsx',
         mimeType: 'application/zip',
-        buffer: Buffer.from(workbook({ Hulgi: sheet(11), Pood: sheet(retail) })),
+        buffer: Buffer.from(workbook({ Aed: sheet('Reha', 11), Kodu: sheet('Korv', price) })),
       })
     await pickBook(19)
+    await see(desk, 'Which sheets do you want to import?')
+    await look(desk, 'desk-import-sheets')
+    await desk.getByLabel('Kodu').check()
     await choose(desk, 'Toode', 'Product title')
     await choose(desk, 'Hind', 'Price')
-    await choose(desk, 'Sheet', 'Pood')
     await press(desk, 'Add 1 product')
     await see(desk, '1 product added.')
     await pickBook(21)
-    await see(desk, /1 item keeps its price: the sheet "Pood" has another price/)
-    await choose(desk, 'Sheet', 'Pood')
-    await press(desk, 'Update 1 product')
-    await expect.poll(items).toMatchObject([{ price: { amount: 2_100 } }])
+    await desk.getByLabel('All sheets').check()
+    await see(desk, 'Add 1 product and update 1 product')
+    await look(desk, 'desk-import-all-sheets')
+    await press(desk, 'Add 1 product and update 1 product')
+    await see(desk, '1 product updated.')
+    expect(onSale(await items())).toEqual([
+      ['Korv', other, 2_100, 1],
+      ['Reha', other, 1_100, 1],
+    ])
   })
 
   it('asks whether a count includes open orders, and remembers the answer [I23]', async () => {
@@ -293,11 +299,11 @@ export function importAnswerTests(visit: () => Visit): void {
     ])
     await see(desk, /Ignored: .Remark 1.*Remark 56.*Osasto/)
     expect(await desk.locator('.mapping select').count()).toBe(3)
-    await press(desk, 'Choose the category column')
+    await desk.getByText('57 more columns').click()
     await choose(desk, 'Osasto', 'Category')
     await see(desk, 'Show more categories (292)')
     await desk.getByText('57 more columns').click()
-    await see(desk, '56 more columns')
+    await see(desk, /Ignored: .Remark 1.*Remark 56.\.$/)
     await look(desk, 'desk-import-wide')
     await choose(desk, /Guides/, 'Books')
     await choose(desk, 'Category for the rest', 'Garden')
@@ -327,7 +333,13 @@ export function importAnswerTests(visit: () => Visit): void {
 
   it('offers a column that alone tells the rows of one name apart as an option', async () => {
     const { desk, items } = await openDesk(visit())
-    await drop(desk, 'Name,Purkki,Price,Stock\nHoney,250 g,5.00,8\nHoney,500 g,9.00,3')
+    await drop(
+      desk,
+      'Name,Osto,Purkki,Price,Stock\nHoney,2.10,250 g,5.00,8\nHoney,3.90,500 g,9.00,3',
+    )
+    await see(desk, /Only the column "Purkki"/)
+    expect(await choiceFor(desk, 'Osto').textContent()).not.toContain('Variant option')
+    await look(desk, 'desk-import-namesakes')
     await press(desk, 'Use Purkki (250 g) as variant option')
     await press(desk, 'Add 2 products')
     await see(desk, '2 products added.')
@@ -375,7 +387,6 @@ export function importAnswerTests(visit: () => Visit): void {
     await choose(desk, 'Koodi', 'SKU')
     await choose(desk, 'Uusi', 'Price')
     await see(desk, 'This file updates none of your products.')
-    await press(desk, 'Choose the product title column')
-    expect(await choiceFor(desk, 'Vanha').and(desk.locator(':focus')).count()).toBe(1)
+    await see(desk, 'If an ignored column has the product title')
   })
 }

@@ -9,10 +9,10 @@ import { settings } from '../../kit/market.ts'
 import { loadFormats } from '../later.tsx'
 
 /** What the seller can say about how a file is read. */
-export type Reading = Pick<ReadOptions, 'map' | 'remembered' | 'sheet' | 'decimalMark'>
+type Reading = Pick<ReadOptions, 'map' | 'sheets' | 'decimalMark'>
 
 /** The seller has to say which column is which. */
-export type Unread = Pick<MissingColumns, 'missing' | 'columns'> & { readonly reason: string }
+export type Unread = Pick<MissingColumns, 'missing' | 'columns'>
 
 export type CheckedFile = Catalogue | Unread
 
@@ -30,6 +30,6 @@ export async function checkFile(file: File, reading: Reading): Promise<CheckedFi
     })
   } catch (error) {
     if (!(error instanceof MissingColumns) || error.columns.length === 0) throw error
-    return { missing: error.missing, reason: error.message, columns: error.columns }
+    return { missing: error.missing, columns: error.columns }
   }
 }

@@ -1,53 +1,63 @@
 /** Reads the chosen file with the seller's answers, and reads it again whenever these change. */
 import { useState } from 'preact/hooks'
-import type { DecimalMark } from '../../../seller/import/read/catalogue.ts'
+import { type DecimalMark, SeveralSheets } from '../../../seller/import/read/catalogue.ts'
 import { Button, Notice, Select } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { problemText } from '../../kit/words.ts'
-import { type Answers, mapsOf, noAnswers, type OnColumn, withColumn } from './answers/answers.ts'
+import { type Answers, mapOf, noAnswers, type OnColumn, withColumn } from './answers/answers.ts'
 import { Columns } from './answers/columns.tsx'
 import { EarlierNotice, earlierAnswers, saveAnswers } from './answers/earlier.tsx'
 import { missingText, WaysToUpdate } from './answers/missing.tsx'
-import { type CheckedFile, checkFile, type Reading } from './check-file.ts'
+import { type CheckedFile, checkFile } from './check-file.ts'
 import { Preview } from './preview.tsx'
 import type { Ended } from './result.tsx'
-import { Step } from './summary.tsx'
+import { Option, Step } from './summary.tsx'
 import { loadShop } from './use-plan.ts'
 
 type Props = { readonly file: File; readonly onDone: (ended: Ended) => void }
 
 /** The first reading uses no answers. It finds the columns by which earlier ones are looked up. */
 export function Check({ file, onDone }: Props) {
-  const [sheet, setSheet] = useState('')
+  const [chosen, setChosen] = useState<readonly string[]>([])
   const [sheets, setSheets] = useState<readonly string[]>([])
-  const read: Read = async (reading) => {
-    const found = await checkFile(file, reading)
-    if ('sheets' in found) setSheets(found.sheets)
-    return found
-  }
-  const first = useLoad(sheet, async () => ({ sheet, unaided: await read({ sheet }) }))
+  const first = useLoad(JSON.stringify(chosen), async () => {
+    const unaided = await checkFile(file, { sheets: chosen }).catch((error: unknown) => {
+      if (error instanceof SeveralSheets) setSheets(error.sheets)
+      throw error
+    })
+    return { sheets: chosen, unaided }
+  })
+  const choose = (name: string, isOn: boolean): void =>
+    setChosen(sheets.filter((one) => (one === name ? isOn : chosen.includes(one))))
   return (
     <>
-      {sheets.length > 1 && (
-        <div class="answers single">
-          <Select
-            label="Sheet"
-            value={sheet}
-            options={[['', 'The first that fits'], ...sheets.map((name) => [name, name] as const)]}
-            onChange={setSheet}
-          />
-        </div>
+      {sheets.length > 0 && (
+        <Step title="Which sheets do you want to import?">
+          <Option
+            isOn={chosen.length === sheets.length}
+            onChange={(isOn) => setChosen(isOn ? sheets : [])}
+          >
+            All sheets
+          </Option>
+          {sheets.map((name) => (
+            <Option key={name} isOn={chosen.includes(name)} onChange={(isOn) => choose(name, isOn)}>
+              <bdi>{name}</bdi>
+            </Option>
+          ))}
+        </Step>
       )}
       {first.error !== undefined ? (
-        <Notice tone="bad">{problemText(first.error)}</Notice>
+        !(first.error instanceof SeveralSheets) && (
+          <Notice tone="bad">{problemText(first.error)}</Notice>
+        )
       ) : (
         <Loaded from={first}>
           {(opened) => (
             <Questions
               // The answers stay when the seller chooses another sheet with the same columns.
               key={JSON.stringify(opened.unaided.columns.map(({ name }) => name))}
-              {...{ ...opened, file, read, onDone }}
+              {...{ ...opened, file, onDone }}
               isOld={first.isBusy}
             />
           )}
@@ -57,25 +67,23 @@ export function Check({ file, onDone }: Props) {
   )
 }
 
-type Read = (reading: Reading) => Promise<CheckedFile>
 type QuestionsProps = Props & {
-  readonly sheet: string
+  readonly sheets: readonly string[]
   /** As it is read without any answer. */
   readonly unaided: CheckedFile
   /** Another sheet is being read. */
   readonly isOld: boolean
-  readonly read: Read
 }
 
-function Questions({ file, sheet, unaided, isOld, read, onDone }: QuestionsProps) {
+function Questions({ file, sheets, unaided, isOld, onDone }: QuestionsProps) {
   const header = { name: file.name, columns: unaided.columns }
   const [earlier, setEarlier] = useState(() => earlierAnswers(header))
   const [answers, setAnswers] = useState(earlier?.answers ?? noAnswers)
   const [decimalMark, setDecimalMark] = useState<DecimalMark>()
-  const reading = { ...mapsOf(answers), sheet, decimalMark }
+  const reading = { map: mapOf(answers), sheets, decimalMark }
   const isUnaided = answers.columns.length === 0 && decimalMark === undefined
   const checked = useLoad(JSON.stringify(reading), async () =>
-    isUnaided ? unaided : read(reading),
+    isUnaided ? unaided : checkFile(file, reading),
   )
   const hasCounts = hasCountsIn(checked.value ?? unaided)
   const shop = useLoad(String(hasCounts), () => loadShop(hasCounts))

@@ -8,13 +8,7 @@ import { countDiffering, detailsOf, differencesOf, gapsOf } from '../../../selle
 import { Notice } from '../../kit/components.tsx'
 import { counted } from '../../kit/words.ts'
 import { type Answers, columnsInForce, noAnswers, type OnColumn } from './answers/answers.ts'
-import {
-  Categories,
-  hasBadQuantity,
-  newCategoriesText,
-  Quantity,
-  withRestAnswered,
-} from './answers/gaps.tsx'
+import { Categories, hasBadQuantity, Quantity, withRestAnswered } from './answers/gaps.tsx'
 import { NoColumn } from './answers/missing.tsx'
 import { type Confirmable, Confirmation, Decisions, StockQuestions } from './decisions.tsx'
 import { PictureChoice, type PictureChoices } from './pictures/choice.tsx'
@@ -53,10 +47,7 @@ export function Preview(props: Props) {
   const planned = usePlan({ ...props, publish, isNextVersion: earlier !== undefined })
   const { plan, outcome, options, confirmables, confirm, give } = planned
   const asked = { gaps: plan.gaps, columns: catalogue.columns, answers, earlier, onChange }
-  const shortfalls = [
-    newCategoriesText(asked) ?? [],
-    Object.values(gapsOf(outcome, options)),
-  ].flat()
+  const shortfalls = Object.values(gapsOf(outcome, options))
   const prepared = { ...choices, file, catalogue, own: shop.own, plan }
   const [kept, setKept] = useState<Answers>()
   const keep = (): void => {

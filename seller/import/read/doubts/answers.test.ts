@@ -1,61 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { doubted, lines, notes, offers, problems, read, workbook } from '../testing.ts'
-
-describe('a remembered answer', () => {
-  const twoPrices = lines('Name,Price,Web price', 'Bowl,9,8')
-
-  it('says which column is the price, unless a map names another', async () => {
-    const remembered = { 'Web price': 'price' } as const
-    const file = await read(twoPrices, { remembered })
-    expect([file.items[0]?.price, doubted(file)]).toEqual([800, ['']])
-    const changed = await read(twoPrices, { remembered, map: { Price: 'price' } })
-    expect(changed.columns.map(({ field }) => field)).toEqual(['name', 'price', undefined])
-  })
-
-  it.each([{ Gone: 'price' }, { Name: null }, { Name: 'sku', Price: 'name' }] as const)(
-    'never makes a file unreadable: %o',
-    async (remembered) => {
-      const file = await read(lines('Name,Price', 'Bowl,9'), { remembered })
-      expect(offers(file)).toEqual([['Bowl', 900, undefined]])
-    },
-  )
-
-  const hidden = workbook(
-    {
-      A: [
-        ['Name', 'Hinta'],
-        ['Bowl', 9],
-      ],
-    },
-    {},
-    (xml) =>
-      xml.replace('<sheetData>', '<cols><col min="2" max="2" hidden="1"/></cols><sheetData>'),
-  )
-
-  it.each([
-    ['a hidden column', hidden, { Hinta: 'price' }],
-    ['the price of a kilo', lines('Name,Hinta/kg', 'Tea,90'), { 'Hinta/kg': 'price' }],
-    ['a unit of weight', lines('Name,Price,Unit', 'Tea,90,kg'), { Unit: null }],
-  ] as const)('does not confirm %s, as a map does', async (_, content, answers) => {
-    expect(doubted(await read(content, { remembered: answers }))).toEqual(['price'])
-    expect(doubted(await read(content, { remembered: answers, map: answers }))).toEqual([''])
-  })
-
-  it('does not hide a unit of weight in another language', async () => {
-    const remembered = { Name: 'name', Preis: 'price' } as const
-    const file = await read(lines('Name,Preis,Einheit', 'Tee,90,kg'), { remembered })
-    expect(doubted(file)).toEqual(['price'])
-  })
-
-  it.each([
-    ['Name,Price,Currency', 'Tea,90,SEK', { Currency: null }],
-    ['Handle,Title,Variant Price,Currency', 'tea,Tea,90,SEK', { Currency: null }],
-    ['Name,Preis,Währung', 'Tee,90,SEK', { Name: 'name', Preis: 'price' }],
-  ] as const)('does not hide another currency under %s', async (header, row, remembered) => {
-    const file = await read(lines(header, row), { remembered })
-    expect(problems(file)).toEqual([expect.stringContaining('SEK')])
-  })
-})
+import { doubted, lines, offers, problems, read } from '../testing.ts'
 
 describe('rows of one name', () => {
   const soaps = (header: string) =>
@@ -65,7 +9,6 @@ describe('rows of one name', () => {
     const text = soaps('Name,SKU,Price,Bin,Scent')
     const file = await read(text)
     expect(doubted(file)).toEqual(['price', 'price', ''])
-    expect(file.items[0]?.doubts).toMatchObject([{ isOnlyForNew: true }])
     expect(file.questions).toMatchObject([{ field: 'option', columns: ['Scent'] }])
     const listed = await read(text, { map: { Scent: 'option' } })
     expect(offers(listed).flat()).toContain('Soap, Pine')
@@ -82,18 +25,43 @@ describe('rows of one name', () => {
     expect([doubted(file), problems(file)]).toEqual([['', '', ''], []])
   })
 
-  it("stay separate items under Agora's own headers, with a remark", async () => {
-    const file = await read(soaps('name,sku,price,bin,scent'))
-    expect(doubted(file)).toEqual(['', '', ''])
-    expect(notes(file, 'decide')).toEqual([expect.stringContaining('"scent"')])
+  it("are asked about under Agora's own headers, too", async () => {
+    expect(doubted(await read(soaps('name,sku,price,bin,scent')))).toEqual(['price', 'price', ''])
+  })
+
+  it.each([
+    ['Preço compra', '18.40', '61.15'],
+    ['Ostohinta', '18', '61'],
+    ['Nákup', '18 Kč', '61 Kč'],
+    ['Achiziție', '18 lei', '61 lei'],
+    ['Закупка', '"18,40 руб."', '61 руб.'],
+    ['仕入', '１８００円', '六千円１'],
+    ['EK', '18/kg', '61/kg'],
+    ['Bought', 'for £18', 'gift'],
+    ['Cost', 'low', 'high'],
+  ])('are never offered the money in %s as an option', async (column, one, other) => {
+    for (const [first, second] of [
+      ['', ''],
+      ['B1', 'B2'],
+    ]) {
+      const rows = [`Cell,${first},95,2,${one}`, `Cell,${second},140,3,${other}`, 'Case,C,12,9,']
+      const file = await read(lines(`name,sku,price,quantity,${column}`, ...rows))
+      expect([file.questions, file.items.flatMap(({ options }) => options)]).toEqual([[], []])
+      expect(problems(file)).toEqual(
+        first
+          ? []
+          : [2, 3].map(
+              (line) => `${line}: has the name of another row. Give each its own name or SKU`,
+            ),
+      )
+    }
   })
 
   it.each([
     ['Condition,Bin', 'new,A', 'used,B'],
     ['Status,Bin', 'active,A', 'archived,B'],
     ['Image,Bin', 'a.jpg,A', 'b.jpg,B'],
-    ['Handle,Bin', 'mug,A', 'mug,B'],
-    ['ID,Cost,Min stock', '1,1.10,2', '2,1.20,5'],
+    ['ID,Cost,Stock', '1,1.10,2', '2,1.20,5'],
     ['Added,Lot,Bin', '2030-01-05,700123,A', '2030-02-09,700124,A'],
   ])('are not asked about beside %s', async (columns, one, other) => {
     const file = await read(

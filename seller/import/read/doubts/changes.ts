@@ -1,70 +1,43 @@
-/**
- * Finds columns that hold changes, such as `+0.50` and `-2`, instead of prices or counts. If values
- * raise the doubt, no choice of columns ends it.
- */
+/** Finds columns that hold changes, such as `+0.50` and `-2`, instead of prices or counts. */
 import type { Doubt } from '../catalogue.ts'
-import { ownLayout, tableLayout } from '../layouts/tables.ts'
+import { isHandMade } from '../layouts/tables.ts'
 import { excerpt } from '../report.ts'
-import { cellAt, type Slot, type Table } from '../table.ts'
+import { cellAt, type Table } from '../table.ts'
 import { hasPlusSign, isNegative } from '../values/numbers.ts'
 
-type Changes = Readonly<Record<Doubt['field'], Doubt | undefined>>
-
-/** `Stock +/-` and `Price (change)`, but not `Price + VAT`. */
-const nameOfChanges = /±|\+ ?\/? ?[-−]|^\+|\+\)?$|\(change\)/i
-
-const found = new WeakMap<Table, Changes>()
-
-/** The doubts about all values of a field. The table's columns must have been chosen. */
-export function changesIn(table: Table): Changes {
-  const changes = found.get(table) ?? { price: ofPrices(table), quantity: ofCounts(table) }
-  found.set(table, changes)
-  return changes
-}
-
-/** A platform exports no changes, so its negative numbers are discounts, or oversold stock. */
-export const isHandMade = ({ layout }: Table): boolean =>
-  layout === tableLayout || layout === ownLayout
-
-/** A spreadsheet drops the plus signs, and leaves only the minus signs. */
-function ofPrices(table: Table): Doubt | undefined {
-  const slots = [...table.slots('price'), ...table.slots('regular price')]
-  const signed = doubtOf(table, 'price', slots, hasPlusSign)
-  if (signed !== undefined || !isHandMade(table)) return signed
-  const isRelative = (cell: string) => isNegative(cell) || /\d ?%$/.test(cell)
-  const relative = doubtOf(table, 'price', slots, isRelative)
-  // The row may be a discount in a list of real prices. A change is smaller than its price.
-  return relative && { ...relative, isOnlyIfLower: true }
-}
-
-function ofCounts(table: Table): Doubt | undefined {
-  const slots = table.slots('quantity')
-  const signed = doubtOf(table, 'quantity', slots, hasPlusSign)
-  if (signed !== undefined || table.header.missing.length === 0) return signed
-  // Some stock may be oversold. If all stock in a list of updates is, it rather lists the sales.
-  const counts = table.rows
+export function doubtChanges(table: Table): void {
+  if (!doubtColumn(table, 'price', hasPlusSign) && isHandMade(table.layout)) {
+    // A spreadsheet drops the plus signs. But such a row may also be a discount among real prices.
+    const cells = table.rows.map((row) => table.cell(row, 'price'))
+    const example = cells.find((cell) => isNegative(cell) || /\d ?%$/.test(cell))
+    const message = `one price is ${excerpt(example ?? '')}, so all may be changes. Confirm the others, or correct the file`
+    for (const row of example ? table.rows : [])
+      table.doubt(row, { field: 'price', message, confirms: 'jump' })
+  }
+  // Some stock may be oversold. If all stock in a list is, it rather lists the sales.
+  const counts = (table.isList ? table.rows : [])
     .map((row) => table.cell(row, 'quantity'))
     .filter((one) => /[1-9]/.test(one))
   const areSales = counts.length > 1 && counts.every(isNegative)
-  return areSales ? doubtOf(table, 'quantity', slots, isNegative) : undefined
+  // A change is no count, not even a low one, so the rows get none.
+  if (doubtColumn(table, 'quantity', (cell) => hasPlusSign(cell) || (areSales && isNegative(cell))))
+    table.choose('quantity')
 }
 
-function doubtOf(
-  table: Table,
-  field: Doubt['field'],
-  slots: readonly Slot[],
-  isChange: (cell: string) => boolean,
-): Doubt | undefined {
-  for (const slot of slots) {
-    if (slot.origin !== 'map' && nameOfChanges.test(slot.name)) {
-      const message = `the column "${excerpt(slot.name)}" may hold changes. Write the new ${field} in every row, and call the column "${field}"`
-      return { field, message }
-    }
-    const row = table.rows.find((one) => isChange(cellAt(one, slot)))
-    if (row === undefined) continue
-    const example = `${excerpt(cellAt(row, slot))} in line ${row.line}`
-    const message = `the column "${excerpt(slot.name)}" has ${example}, so it may hold changes. Write the new ${field} in every row, as a plain number`
-    return { field, message }
-  }
-  return undefined
+/** If its values raise the doubt, no choice of columns ends it. Returns whether it is in doubt. */
+function doubtColumn(table: Table, field: Doubt['field'], isChange: (cell: string) => boolean) {
+  const [slot] = table.slots(field)
+  if (slot === undefined) return false
+  const example = table.rows.map((row) => cellAt(row, slot)).find(isChange)
+  // `Stock +/-` and `Price (change)`, but not `Price + VAT`.
+  if (
+    !example &&
+    !(slot.origin !== 'map' && /±|\+ ?\/? ?[-−]|^\+|\+\)?$|\(change\)/i.test(slot.name))
+  )
+    return false
+  const cause = example ? `has ${excerpt(example)}, so it may` : 'may'
+  const message = `the column "${excerpt(slot.name)}" ${cause} hold changes. Write the new ${field} in every row, as a plain number`
+  const rows = table.rows.filter((row) => cellAt(row, slot) !== '')
+  table.ask(rows, field, { field, message, columns: example ? [] : [slot.name], ignorable: [] })
+  return true
 }

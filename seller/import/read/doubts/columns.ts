@@ -1,203 +1,140 @@
-/**
- * Chooses the columns of the price and of the quantity by their names and their values. Where
- * another column could be meant and says something else, the row is in doubt. A column with Agora's
- * own header has no such rivals.
- */
-import type { Doubt, Question, ReadOptions } from '../catalogue.ts'
-import { labelOf } from '../layouts/headings.ts'
-import { type PriceKind, priceKindOf, stockLikeness } from '../layouts/lookalikes.ts'
-import { amountReader } from '../listings/prices.ts'
-import { excerpt, type Report } from '../report.ts'
-import { cellAt, type Row, type Slot, type Table } from '../table.ts'
-import { isNumber } from '../values/numbers.ts'
-import { isInStock, isPlaceholder } from '../values/words.ts'
-import { askAboutStatuses } from './guesses.ts'
-import { askAboutNamesakes } from './namesakes.ts'
+/** Asks which column is the price and which the stock, where their names leave that open. */
+import type { Doubt, Field } from '../catalogue.ts'
+import type { Sheet } from '../formats/sheet.ts'
+import { isRepeated } from '../layouts/headings.ts'
+import { excerpt } from '../report.ts'
+import { cellAt, type Place, type Row, type Slot, type Table } from '../table.ts'
+import { isNumber, looksLikeMoney, roughValueOf } from '../values/numbers.ts'
+import { isInStock, isMeasure } from '../values/words.ts'
 
 type ChosenField = Doubt['field']
 
 /** Leaves the table one column for each of the two fields, unless a platform or a `map` has chosen. */
-export function chooseColumns(table: Table, options: ReadOptions, report: Report): Question[] {
-  const isOpen = (field: ChosenField) =>
-    table.has(field) &&
-    table.slots(field).every(({ origin }) => ['usual', 'guess'].includes(origin))
-  // The quantity comes first, because it shows which price is a total.
-  const questions = [
-    isOpen('quantity') ? chooseQuantity(table) : undefined,
-    isOpen('price') ? choosePrice(table, options) : askAboutMeasure(table),
-    ...askAboutStatuses(table, report),
-    askAboutNamesakes(table, report),
-  ]
-  const price = table.slots('price').find((slot) => valuesOf(table, slot).length > 0)
-  if (price !== undefined && price.origin !== 'map' && priceKindOf(price.name) === 'net') {
-    const message = 'prices are without tax, and buyers pay no more. Raise them if you owe tax'
-    report.note({ kind: 'decide', field: 'price', message, value: price.name })
+export function chooseColumns(table: Table, { isColumnHidden }: Sheet): void {
+  // The quantity comes first, because it shows which amount is the total of a row.
+  if (isOpen(table, 'quantity')) chooseQuantity(table)
+  if (isOpen(table, 'price')) choosePrice(table)
+  const isWhole = (row: Row) => /^\d*$/.test(table.cell(row, 'price'))
+  const mayHaveCents = table.layout.mayHaveCents && table.rows.every(isWhole)
+  for (const field of ['price', 'quantity'] as const) {
+    const [slot] = table.slots(field)
+    if (slot === undefined || slot.origin === 'map') continue
+    // The seller does not see such a column, so it may be out of date.
+    if (isColumnHidden?.(slot.place)) ask(table, field, [slot], table.rows, 'is hidden')
+    else if (field === 'price' && isMeasure(slot.name) && !slot.hasRemark) {
+      ask(table, field, [slot], table.rows, 'may be the price of a weight or measure')
+    } else if (field === 'price' && mayHaveCents && !slot.isInCents) {
+      ask(table, field, [slot], table.rows, 'may hold cents. If so, it is the "price in cents"')
+    }
   }
-  return questions.filter((one) => one !== undefined)
 }
 
-/** Such a price may be right for the items of one file, and wrong for those of the next. */
-function askAboutMeasure(table: Table): Question | undefined {
-  const [slot] = table.slots('price')
-  if (slot?.origin !== 'remembered' || priceKindOf(slot.name) !== 'measure') return undefined
-  const cause = `the column "${excerpt(slot.name)}" may be the price of a weight or measure`
-  return ask(table, 'price', [slot], table.rows, cause)
+function isOpen(table: Table, field: ChosenField): boolean {
+  const slots = table.slots(field)
+  return slots.every(
+    ({ origin }) => origin === 'usual' || (origin !== 'map' && slots.some(isRepeated)),
+  )
 }
 
-function valuesOf(table: Table, slot: Slot): string[] {
-  return table.rows.map((row) => cellAt(row, slot)).filter((cell) => cell && !isPlaceholder(cell))
+/** A table whose columns are called like Agora's fields, letter for letter, was written for it. */
+function isOwn(table: Table, field: ChosenField): boolean {
+  const isExact = (one: Field): boolean => table.slots(one)[0]?.name === one
+  const namesItems = (['name', 'sku', 'barcode', 'id'] as const).some(isExact)
+  return isExact(field) && namesItems && !table.slots(field).some(isRepeated)
 }
 
-const mostly = (cells: readonly string[], test: (cell: string) => boolean): boolean =>
-  2 * cells.filter(test).length > cells.length
+/** Whether the other column has a number in this row, and the first has another or none. */
+const differsFrom = (first: Place) => (other: Place, row: Row) => {
+  const theirs = roughValueOf(cellAt(row, other))
+  return !Number.isNaN(theirs) && theirs !== roughValueOf(cellAt(row, first))
+}
 
-type Priced = Slot & { readonly kind: PriceKind }
-
-function choosePrice(table: Table, options: ReadOptions): Question | undefined {
-  const hasPrices = (slot: Slot) => {
-    const cells = valuesOf(table, slot)
-    const isFilled = cells.some((cell) => /[1-9]/.test(cell) || !isNumber(cell))
-    return isFilled && (slot.origin === 'usual' || mostly(cells, isNumber))
-  }
-  const lateKinds: readonly PriceKind[] = ['net', 'measure', 'cost']
-  const rank = ({ kind, origin }: Priced) => lateKinds.indexOf(kind) + (origin === 'guess' ? 9 : 0)
+function choosePrice(table: Table): void {
   const all = table.slots('price')
-  // A list without names makes no items, so its own column may be empty. That means no change.
-  const mayBeEmpty = table.hasOwnHeader('price') && !table.has('name')
-  const [first, ...others] = (mayBeEmpty ? all.slice(0, 1) : all)
-    .filter(hasPrices)
-    .map((slot): Priced => ({ ...slot, kind: priceKindOf(slot.name) }))
-    .sort((a, b) => rank(a) - rank(b))
-  table.choose('price', first ?? all.find(({ origin }) => origin === 'usual'))
-  if (first === undefined || table.hasOwnHeader('price')) return undefined
-  const isWeak = ['unit', 'reference', 'offer', 'net'].includes(first.kind)
-  const standsIn = isWeak && all[0] !== undefined && !hasPrices(all[0])
-  if (standsIn || isDubious(first)) return ask(table, 'price', [first, ...others], table.rows)
-  if (others.length === 0) return undefined
-  const amountIn = amountReader(table, options)
-  const disagrees = (other: Priced) => (row: Row) => {
-    const [ours = 0, theirs = 0] = [amountIn(row, first), amountIn(row, other)]
-    const units = Number(table.cell(row, 'quantity'))
-    return theirs > 0 && theirs !== ours && isRival(first.kind, other.kind, { ours, theirs, units })
+  const sumOf = (slot: Slot) =>
+    table.firstValuesOf(slot).reduce((sum, one) => sum + (roughValueOf(one) || 0), 0)
+  const filled = all.filter((slot) =>
+    table.firstValuesOf(slot).some((cell) => !isNumber(cell) || /[1-9]/.test(cell)),
+  )
+  // In a list without names, an empty column means no change.
+  const isSure = isOwn(table, 'price') && (filled[0] === all[0] || !table.has('name'))
+  // Until the answer, a draft holds the higher amount, which is no cost.
+  const [first = all[0], ...others] = isSure
+    ? all
+    : filled.sort((a, b) => Number(a.hasRemark) - Number(b.hasRemark) || sumOf(b) - sumOf(a))
+  table.choose('price', first)
+  if (first === undefined || isSure) return
+  // A cost or a sale price is lower than the price. A higher amount may be the real price.
+  const isHigher = (other: Place, row: Row): boolean => {
+    const [ours, theirs] = [roughValueOf(cellAt(row, first)), roughValueOf(cellAt(row, other))]
+    const total = ours * Number(table.cell(row, 'quantity'))
+    return theirs > ours && !(Math.abs(theirs - total) < 0.005)
   }
-  const rivals = others.filter((other) => table.rows.some(disagrees(other)))
-  if (rivals.length === 0) return undefined
-  const rows = table.rows.filter((row) => rivals.some((other) => disagrees(other)(row)))
-  const best = (isWeak && rivals.find(({ kind }) => kind === 'plain')) || first
-  table.choose('price', best)
-  return ask(table, 'price', [...new Set([best, first, ...rivals])], rows)
+  const differs = (other: Place, row: Row): boolean =>
+    other.loose === 'saleprice' || other.hasRemark || table.unread.includes(other)
+      ? isHigher(other, row)
+      : differsFrom(first)(other, row)
+  const amounts = table.unread.filter(
+    // A supplier's list has the cost as its unit price, so beside that any number may be the price.
+    (one) => first.loose === 'unitprice' || looksLikeMoney(one.name, table.firstValuesOf(one)),
+  )
+  const rivals = [...others, ...amounts].filter(({ name }) => !isMeasure(name))
+  const isAsked = askAmong(table, 'price', [first, ...rivals], differs)
+  if (!isAsked && first.hasRemark) ask(table, 'price', [first, ...others], table.rows)
 }
 
-/** `List price` is a usual name of the price, but `Price (old)` is not. */
-function isDubious({ kind, origin, name }: Priced): boolean {
-  if (kind === 'reference' && /[([]/.test(name) && !/^list/i.test(name)) return true
-  return origin === 'guess' || kind === 'measure' || (kind === 'cost' && /[([]/.test(name))
-}
-
-/** Whether the other column could be the price. The two amounts differ. */
-function isRival(
-  kind: PriceKind,
-  other: PriceKind,
-  { ours, theirs, units }: Readonly<Record<'ours' | 'theirs' | 'units', number>>,
-): boolean {
-  switch (other) {
-    case 'cost':
-    case 'measure':
-    case 'regular':
-      return false
-    case 'reference':
-      // As in a supplier's list, whose unit price is what the seller pays.
-      return kind === 'unit'
-    case 'offer':
-    case 'net':
-      return theirs > ours
-    case 'unit':
-      // Beside a price, it is that of a kilo, unless that price is the total of the row.
-      return kind === 'reference' || ours === theirs * units
-    case 'plain':
-      return kind !== 'regular' || theirs > ours
-  }
-}
-
-function chooseQuantity(table: Table): Question | undefined {
-  if (table.hasOwnHeader('quantity')) return keepOwnQuantity(table)
+function chooseQuantity(table: Table): void {
   const all = table.slots('quantity')
-  const [first, ...others] = all.filter((slot) => holdsStock(table, slot))
-  table.choose('quantity', first ?? all.find(({ origin }) => origin === 'usual'))
-  if (first === undefined) return undefined
-  if (first.origin === 'guess') return ask(table, 'quantity', [first, ...others], table.rows)
-  const disagrees = (other: Slot) => (row: Row) => {
-    const [ours, theirs] = [cellAt(row, first), cellAt(row, other)]
-    if (!isNumber(theirs) || theirs === ours) return false
-    return ours === '' || Number(theirs) !== Number(ours)
+  const filled = all.filter((slot) => table.firstValuesOf(slot).length > 0)
+  const counts = filled.filter((slot) => table.firstValuesOf(slot).some(isNumber))
+  const isSure = isOwn(table, 'quantity')
+  const first: Slot | undefined = isSure ? all[0] : (counts[0] ?? filled[0] ?? all[0])
+  table.choose('quantity', first)
+  if (first !== undefined && filled.length > 0) {
+    const differs = (other: Place, row: Row): boolean =>
+      !(isSure && cellAt(row, first) !== '') && differsFrom(first)(other, row)
+    askAmong(table, 'quantity', [first, ...counts.filter((one) => one !== first)], differs)
+    return
   }
-  const isOfOtherPlace = ({ origin, loose }: Slot) =>
-    origin === 'usual' && (table.layout.hasLocations || loose === first.loose)
-  const rivals = others
-    .filter((other) => isOfOtherPlace(other) || stockLikeness(other.name) === 'likely')
-    .filter((other) => !isAvailability(table, other) && table.rows.some(disagrees(other)))
-  if (rivals.length === 0) return undefined
-  const rows = table.rows.filter((row) => rivals.some((other) => disagrees(other)(row)))
-  return ask(table, 'quantity', [first, ...rivals], rows)
+  const unread = table.unread.filter((one) => mayBeCounts(one, table.firstValuesOf(one)))
+  if (unread.length > 0) ask(table, 'quantity', unread, table.rows, 'may be the stock')
 }
 
-/** An empty cell means no change. But a new item must not get the default beside another count. */
-function keepOwnQuantity(table: Table): undefined {
-  const [own, ...others] = table.slots('quantity')
-  table.choose('quantity', own)
-  const uncounted = table.rows.filter((row) => cellAt(row, own) === '')
-  for (const other of others) {
-    const isCount = holdsStock(table, other) && !isAvailability(table, other)
-    if (!isCount || stockLikeness(other.name) !== 'likely') continue
-    const message = `it has no quantity, but a value in "${excerpt(other.name)}". Enter a quantity, or choose that column`
-    for (const row of uncounted) {
-      if (cellAt(row, other) !== '') table.doubtByOtherColumn(row, { field: 'quantity', message })
-    }
-  }
+/** Whole numbers that are neither codes, nor money, nor the numbers of the rows. */
+function mayBeCounts({ name, exact }: Place, cells: readonly string[]): boolean {
+  const counts = cells.filter((cell) => /^-?\d{1,5}([.,]0)?$/.test(cell))
+  const words = cells.filter((cell) => isInStock(cell) !== undefined && !isNumber(cell))
+  const numbersRows = cells.length > 2 && cells.every((cell, at) => Number(cell) === at + 1)
+  const isMostly = counts.length > 0 && 2 * (counts.length + words.length) > cells.length
+  return isMostly && exact !== 'id' && !numbersRows && !looksLikeMoney(name, cells)
 }
 
-/** Such as `In stock` with words, or with nothing but 0 and 1. It is read as yes or no. */
-function isAvailability(table: Table, slot: Slot): boolean {
-  if (!table.slots('availability').some(({ place }) => place === slot.place)) return false
-  return !valuesOf(table, slot).some((cell) => Number(cell) > 1)
-}
-
-function holdsStock(table: Table, slot: Slot): boolean {
-  const cells = valuesOf(table, slot)
-  if (slot.origin === 'usual' || cells.length === 0) return cells.length > 0
-  const isCount = (cell: string) => /^-?\d{1,5}([.,]0+)?$/.test(cell)
-  switch (stockLikeness(slot.name)) {
-    case 'likely': {
-      const isStock = (cell: string) =>
-        isNumber(cell) || /^\d+( \p{L}{3,}|\+)$/u.test(cell) || isInStock(cell) !== undefined
-      return cells.some(isStock) && !isAvailability(table, slot)
-    }
-    case 'perhaps':
-      return mostly(cells, isCount)
-    default: {
-      const numbersRows = cells.every((cell, at) => Number(cell) === Number(cells[0]) + at)
-      const isFlag = cells.every((cell) => Number(cell) <= 1)
-      return cells.every(isCount) && !isFlag && !(numbersRows && cells.length > 1)
-    }
-  }
-}
-
-/** The first column is the best reading. */
-export function ask(
+/** Asks about the rows in which another column `differs` from the first. Returns whether any does. */
+function askAmong(
   table: Table,
   field: ChosenField,
-  slots: readonly Slot[],
+  [first, ...others]: readonly [Place, ...Place[]],
+  differs: (other: Place, row: Row) => boolean,
+): boolean {
+  const rivals = others.filter((other) => table.rows.some((row) => differs(other, row)))
+  const rows = table.rows.filter((row) => rivals.some((other) => differs(other, row)))
+  if (rivals.length > 0) ask(table, field, [first, ...rivals], rows)
+  return rivals.length > 0
+}
+
+function ask(
+  table: Table,
+  field: ChosenField,
+  places: readonly Place[],
   rows: readonly Row[],
-  cause?: string,
-): Question {
-  const columns = slots.map(({ name, place }) => labelOf(name, place))
+  cause = `may not be the ${field}`,
+): void {
+  const columns = places.map(({ name }) => name)
   const names = columns.map((name) => `"${excerpt(name)}"`).join(' or ')
-  const what = field === 'price' ? 'price' : 'stock'
   const message =
     columns.length === 1
-      ? `${cause ?? `the column ${names} may not be the ${what}`}. Choose it as the ${field}, or ignore it`
-      : `the ${what} may be in the column ${names}. Choose one as the ${field}`
-  const doubt = { field, message }
-  for (const row of rows) table.doubt(row, doubt)
-  return { ...doubt, columns }
+      ? `the column ${names} ${cause}. Choose it as the ${field}, or ignore it`
+      : `the ${field === 'price' ? 'price' : 'stock'} may be in the column ${names}. Choose one as the ${field}`
+  const mayBeNone = columns.length === 1 || field === 'quantity'
+  table.ask(rows, field, { field, message, columns, ignorable: mayBeNone ? columns : [] })
 }

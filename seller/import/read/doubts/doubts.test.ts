@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { doubted, lines, notes, offers, problems, read, workbook } from '../testing.ts'
+import { doubted, lines, notes, offers, read, workbook } from '../testing.ts'
 
 describe('the price', () => {
   const priced = (columns: string, cells: string, options = {}) =>
@@ -7,18 +7,17 @@ describe('the price', () => {
 
   it.each([
     ['Price,Cost,Wholesale price,Purchase price,Shipping price', '9,2,3,4,5'],
-    ['Price (cost),Price (retail)', '2,9'],
-    ['Price,Sale price,MSRP,List price,Old price', '9,7,12,12,11'],
+    ['Price,Sale price', '9,7'],
     ['Price (net),Price (gross)', '7,9'],
     ['Price,Net price', '9,7'],
     ['Price (per kg),Price (each)', '90,9'],
-    ['Price,Unit price,Price per kg', '9,90,90'],
-    ['Regular price,Selling price', '9,7'],
+    ['Price,Price per kg,Weight (kg)', '9,90,12.50'],
+    ['Price,Qty,Stock value', '9,3,27.00'],
     ['Price,Selling price', '9,$9.00'],
     ['Price,Price (EUR)', '9,8'],
     ['Price,Selling price', ',9'],
     ['Unit price,Retail price', '0.00,9'],
-    ['Preis netto,Preis brutto,Einkaufspreis,Grundpreis', '7,9,2,90'],
+    ['Preis netto,Preis brutto,Einkaufspreis', '7,9,2'],
   ])('is sure among %s', async (columns, cells) => {
     const file = await priced(columns, cells)
     expect([file.items[0]?.price, doubted(file), file.questions]).toEqual([900, [''], []])
@@ -26,21 +25,20 @@ describe('the price', () => {
 
   it.each([
     ['Unit price,Retail price', '4,9', ['Retail price', 'Unit price']],
-    ['Unit price,RRP', '9,20', ['Unit price', 'RRP']],
-    ['Unit price,Sells for', '4,9', ['Sells for', 'Unit price']],
-    ['Price,Web price', '9,8', ['Price', 'Web price']],
-    ['Price,Sale price', '9,20', ['Price', 'Sale price']],
-    ['Price,Price incl. VAT', '9,11', ['Price', 'Price incl. VAT']],
+    ['Unit price,Sells for,Qty', '4,9,3', ['Unit price', 'Sells for']],
+    ['Price,Web price', '9,12', ['Price', 'Web price']],
+    ['Price,Myyntihinta', '4.00,9.50', ['Price', 'Myyntihinta']],
+    ['Price,Sale price', '9,20', ['Sale price', 'Price']],
+    ['Price,Price incl. VAT', '9,11', ['Price incl. VAT', 'Price']],
     ['Price [Quay],Price [Hill]', '9,8', ['Price [Quay]', 'Price [Hill]']],
     ['Price,Unit price,Qty', '9,3,3', ['Price', 'Unit price']],
-    ['Prix,Prix de vente', '9,20', ['Prix', 'Prix de vente']],
-    ['Price,Our price', ',9', ['Our price']],
-    ['Price,Unit price', ',9', ['Unit price']],
+    ['Prix,Prix de vente', '9,20', ['Prix de vente', 'Prix']],
     ['Price (per kg)', '9', ['Price (per kg)']],
+    ['Price (net)', '9', ['Price (net)']],
     ['Price (old)', '9', ['Price (old)']],
   ])('is asked for among %s, until a column is chosen', async (columns, cells, offered) => {
     const file = await priced(columns, cells)
-    expect([file.items[0]?.price, doubted(file)]).toEqual([900, ['price']])
+    expect(doubted(file)).toEqual(['price'])
     expect(file.questions).toMatchObject([{ field: 'price', columns: offered }])
     for (const column of offered) {
       const answered = await priced(columns, cells, { map: { [column]: 'price' } })
@@ -56,13 +54,7 @@ describe('the price', () => {
 
   it('is never a cost', async () => {
     await expect(priced('Price (cost),Notes', '2,5')).rejects.toMatchObject({ missing: ['price'] })
-    expect(problems(await priced('Price,Cost price', ',2'))).toEqual(['2: has no price'])
-  })
-
-  it('is named if it is without tax', async () => {
-    expect(notes(await priced('Price (net)', '9'), 'decide')).toEqual([
-      expect.stringContaining('without tax'),
-    ])
+    await expect(priced('Price,Cost price', ',2')).rejects.toMatchObject({ missing: ['price'] })
   })
 
   it('of a weight is in doubt', async () => {
@@ -79,13 +71,19 @@ describe('the price', () => {
 
 it.each([
   ['Name,Price,Unit', 'Cheese,24,kg', 'price'],
-  ['Name,Price,Unit,Weight', 'Rice,3,per kg,5', 'price'],
-  ['Name,Price,Unit,Weight', 'Rice,15,kg,5', ''],
+  ['Name,Price,Unit', 'Rice,3,per 100 g', 'price'],
+  ['name,price,quantity,unit', 'Rice,3,5,kg', 'price'],
+  ['name,price,quantity,status', 'Jug,19,2,Coming soon', 'quantity'],
   ['Name,Price,Unit', 'Tea,6,100 g', ''],
   ['Name,Price,Stock,Status', 'Jug,19,2,Coming soon', 'quantity'],
   ['Name,Price,Availability', 'Jug,19,Ask us', 'quantity'],
 ])('under %s, the row %s has the doubts "%s"', async (head, row, doubts) => {
-  expect(doubted(await read(lines(head, row)))).toEqual([doubts])
+  const file = await read(lines(head, row))
+  expect(doubted(file)).toEqual([doubts])
+  const map = Object.fromEntries(
+    file.questions.flatMap((one) => one.ignorable.map((name) => [name, null])),
+  )
+  expect(doubted(await read(lines(head, row), { map }))).toEqual([''])
 })
 
 describe('the stock', () => {
@@ -96,8 +94,8 @@ describe('the stock', () => {
     ['Current Stock', '4', '0'],
     ['Lagerbestand', '4', '0'],
     ['Quantity,On hand', ',4', ',0'],
-    ['Stock,Min stock,Reorder qty,Qty sold,Pieces', '4,1,2,3,500', '0,1,2,3,1000'],
-    ['Qty,In stock', '4,1', '0,0'],
+    ['Stock,Min stock,Reorder qty,Qty sold', '4,1,2,3', '0,1,2,3'],
+    ['Qty,In stock', '4,yes', '0,no'],
     ['Qty,Sold out', '4,no', '2,yes'],
   ])('is sure among %s', async (columns, ...rows) => {
     const file = await read(stocked(columns, ...rows))
@@ -109,33 +107,29 @@ describe('the stock', () => {
     ['Shelf stock', ['4', '0'], ['Shelf stock']],
     ['No. in stock', ['4', '0'], ['No. in stock']],
     ['Units left', ['4', '0'], ['Units left']],
-    ['Availability', ['4', '0'], ['Availability']],
+    ['Varasto,Paino', ['4,250', '0,80'], ['Varasto', 'Paino']],
+    ['On hand,Available', ['4,1', '0,1'], ['On hand', 'Available']],
     ['Quantity,Closing balance', [',4', ',0'], ['Closing balance']],
     ['Quantity,Stock', ['4,9', '0,9'], ['Quantity', 'Stock']],
     ['Stock [Quay],Stock [Hill]', ['4,1', '0,2'], ['Stock [Quay]', 'Stock [Hill]']],
   ])('is asked for among %s, until a column is chosen', async (columns, rows, offered) => {
     const file = await read(stocked(columns, ...rows))
-    expect(file.items.map(({ quantity }) => quantity)).toEqual([4, 0])
     expect(doubted(file)).toEqual(['quantity', 'quantity'])
     expect(file.questions).toMatchObject([{ field: 'quantity', columns: offered }])
-    for (const answer of ['quantity', null] as const) {
-      const map = { [offered[0] ?? '']: answer }
-      expect(doubted(await read(stocked(columns, ...rows), { map }))).toEqual(['', ''])
-    }
+    const chosen = await read(stocked(columns, ...rows), {
+      map: { [offered[0] ?? '']: 'quantity' },
+    })
+    expect([chosen.items.map(({ quantity }) => quantity), doubted(chosen)]).toEqual([
+      [4, 0],
+      ['', ''],
+    ])
+    const map = Object.fromEntries(offered.map((name) => [name, null]))
+    expect(doubted(await read(stocked(columns, ...rows), { map }))).toEqual(['', ''])
   })
 
-  it('is not looked for in other numbers of an English table', async () => {
-    const file = await read(stocked('Pages,Stock #,Low stock,Discount', '80,17,2,0', '20,31,2,5'))
-    expect(doubted(file)).toEqual(['', ''])
-  })
-
-  it('may be any count in an unknown language, and any yes or no may be the status', async () => {
-    const text = lines('Nro,Tuote,Hinta,Varasto,Julkaistu', '1,Kulho,7,4,1', '2,Muki,3,0,-1')
-    const map = { Tuote: 'name', Hinta: 'price' } as const
-    expect((await read(text, { map })).questions).toMatchObject([{ columns: ['Varasto'] }])
-    const counted = await read(text, { map: { ...map, Varasto: 'quantity' } })
-    expect(doubted(counted)).toEqual(['', 'quantity'])
-    expect(counted.items[1]?.doubts?.[0]?.message).toContain('"Julkaistu"')
+  it('is not looked for in codes, amounts and the numbers of the rows', async () => {
+    const rows = ['1,700123,2.10', '2,700124,3', '3,700125,4']
+    expect(doubted(await read(stocked('Nro,Erä,Osto', ...rows)))).toEqual(['', '', ''])
   })
 
   it('that is not counted, or may be oversold, is named where nobody can buy the item', async () => {
@@ -152,9 +146,6 @@ describe('the stock', () => {
       expect.stringMatching(/^2: the file does not count its stock.*nobody can buy it/),
       expect.stringMatching(/^3: the file lets it sell beyond its stock.*nobody can buy it/),
     ])
-    expect(notes(await read(stocked('Qty', '0', '0')), 'decide')).toEqual([
-      expect.stringContaining('all items have 0 units'),
-    ])
   })
 })
 
@@ -164,7 +155,7 @@ describe("Agora's own headers", () => {
     ['Stock,Web price,quantity,price,name', '7,15,0,9,Jug', ''],
     ['Title,sku,price,quantity,Shelf stock,Sale price', 'Jug,J,9,0,7,15', ''],
     ['name,price,Qty,Stock,Retail Price', 'Jug,9,0,7,15', 'quantity'],
-    ['name,Price,quantity,Stock,Retail Price', 'Jug,9,0,7,15', 'price'],
+    ['name,Price,quantity,Stock,Retail Price', 'Jug,9,0,7,5', 'price'],
     ['title,price,quantity,stock', 'Jug,9,0,7', 'quantity'],
   ])('under %s, the row %s has the doubts "%s"', async (head, row, doubts) => {
     const file = await read(lines(head, row))
@@ -204,15 +195,9 @@ describe('a workbook', () => {
     const bytes = workbook({ Old: list(5), New: list(7) }, {}, hide)
     const file = await read(bytes)
     expect([file.items[0]?.price, doubted(file)]).toEqual([700, ['', '']])
-    expect((await read(bytes, { sheet: 'Old' })).items[0]?.price).toBe(500)
+    expect((await read(bytes, { sheets: ['Old'] })).items[0]?.price).toBe(500)
     const alone = workbook({ Old: list(5), Notes: [['Call', 'Ann']] }, {}, hide)
-    await expect(read(alone)).rejects.toThrow('Hidden sheets are not read: "Old"')
-  })
-
-  it('with two prices in two sheets is in doubt, until a sheet is chosen', async () => {
-    const bytes = workbook({ Spring: list(5), Autumn: list(7) })
-    expect(doubted(await read(bytes))).toEqual(['price', ''])
-    expect(doubted(await read(bytes, { sheet: 'Spring' }))).toEqual(['', ''])
+    await expect(read(alone)).rejects.toThrow('rows in hidden sheets: "Old"')
   })
 
   it.each(['hidden="1"', 'hidden="true"', 'ht="0"'])('names a row with %s', async (how) => {

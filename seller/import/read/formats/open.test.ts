@@ -108,7 +108,7 @@ describe('a workbook', () => {
     ['Bowl', 0.1 + 0.2, 4, [42, 'zeros']],
   ] as const
 
-  it('is read from the first sheet that has the columns, or from the one that is asked for', async () => {
+  it('is read from the sheet that is asked for', async () => {
     const bytes = workbook({
       Notes: [['Call back']],
       Stock: stock,
@@ -117,16 +117,15 @@ describe('a workbook', () => {
         ['Jar', 3],
       ],
     })
-    const file = await read(bytes)
+    const file = await read(bytes, { sheets: ['Stock'] })
     expect(file.items).toMatchObject([
       { line: 4, name: 'Bowl', price: 30, quantity: 4, sku: '00042' },
     ])
-    expect(file.sheets).toEqual(['Notes', 'Stock', 'Old'])
-    expect(notes(file, 'file')).toEqual(
-      Array(2).fill('only the sheet "Stock" is read, and these are ignored'),
+    expect(notes(file, 'file')).toEqual(Array(2).fill('these sheets are not read'))
+    expect(offers(await read(bytes, { sheets: ['old'] }))).toEqual([['Jar', 300, undefined]])
+    await expect(read(bytes, { sheets: ['New'] })).rejects.toThrow(
+      'no sheet "New". It has "Notes", ',
     )
-    expect(offers(await read(bytes, { sheet: 'old' }))).toEqual([['Jar', 300, undefined]])
-    await expect(read(bytes, { sheet: 'New' })).rejects.toThrow('no sheet "New". It has "Notes", ')
   })
 
   it('has numbers with one reading, and currencies in their format', async () => {

@@ -9,11 +9,10 @@ import {
   isSameName,
   type Key,
   keysOf,
-  labelOf,
+  labelsOf,
 } from './headings.ts'
 import { hostedShops } from './hosted-shops.ts'
 import type { ColumnName, Layout } from './layout.ts'
-import { looksLikePrice, priceKindOf } from './lookalikes.ts'
 import { platforms } from './platforms.ts'
 import { ownLayout, tableLayout } from './tables.ts'
 import { tills } from './tills.ts'
@@ -25,32 +24,28 @@ export type Source = Heading & {
   readonly leftOutIf?: RegExp | undefined
   /** For a `price`: it is in minor units. */
   readonly isInCents?: boolean
-  /**
-   * How it got its field: from a `map`, from a remembered one, from a platform's layout, by a usual
-   * name, or only because it looks like it. Among the last two, doubts/columns.ts chooses the price
-   * and the quantity.
-   */
-  readonly origin: 'map' | 'remembered' | 'platform' | 'usual' | 'guess'
+  /** What gave it its field. Among those with a `usual` name, doubts/columns.ts chooses. */
+  readonly origin: 'map' | 'platform' | 'usual'
 }
 
 export type Header = {
   readonly layout: Layout
+  /** As the file has them. */
+  readonly cells: readonly string[]
+  /** Not empty, and all different. */
   readonly names: readonly string[]
   /** For each field, the best first. */
   readonly sources: readonly Source[]
   /** Columns without a field that no `map` ignores. */
   readonly unread: readonly Heading[]
-  readonly isEnglish: boolean
   readonly missing: readonly MappableField[]
-  /** Columns that are there twice, where only one can count. */
-  readonly repeated: readonly string[]
 }
 
-type HeaderOptions = Pick<ReadOptions, 'map' | 'remembered' | 'currency'>
+type HeaderOptions = Pick<ReadOptions, 'map' | 'currency'>
 type Wanted = { readonly field: Field; readonly key: Key; readonly leftOutIf?: RegExp | undefined }
 
 const neededFields = ['name', 'price'] as const
-/** They must not be there twice. A column that a seller has added to an export may give them. */
+/** In an export, a column with a usual name gives these, unless the layout names another. */
 const mainFields: readonly Field[] = [
   ...neededFields,
   'currency',
@@ -69,56 +64,29 @@ export const listFields: readonly Field[] = [
   'option value',
   'status',
 ]
-/** A foreign name counts for these even in an English header: without them, too much is sold. */
-const safetyFields: readonly Field[] = ['name', 'quantity', 'availability', 'sold out', 'status']
-/** These fields can make a price doubtful, so a remembered answer never ignores their columns. */
-const priceGuards: readonly Field[] = ['unit', 'currency']
 
-export function headerOf(cells: readonly string[], options: HeaderOptions): Header {
-  const names = cells.map((cell) => cell.trim())
+export function headerOf(row: readonly string[], options: HeaderOptions): Header {
+  const cells = row.map((cell) => cell.trim())
+  const names = labelsOf(cells)
   const headings = names.map(headingOf)
   const layout = layoutOf(headings)
-  const isEnglish = headings.some(({ loose }) => /price|retail/.test(loose))
-  const { mapped, free } = applyAnswers(headings, options)
+  const { mapped, free } = applyMap(headings, options.map)
   const isMapped = (field: Field) =>
     mapped.some((one) => withoutUnit(one.field) === withoutUnit(field))
   // Who maps the price of a table has chosen among its prices.
   const overriddenBy = (field: Field) =>
     field === 'regular price' && layout === tableLayout ? 'price' : field
-  const prefersEnglish = isEnglish || (layout === tableLayout && isMappedByHand(mapped, free))
-  const found = withUsualColumns(free, layout, prefersEnglish).filter(
+  const found = withUsualColumns(free, layout).filter(
     ({ field }) => listFields.includes(field) || !isMapped(overriddenBy(field)),
   )
   const inCurrency = withPricesIn(options.currency, found)
   const chosen = layout === tableLayout ? bestOfEach(inCurrency) : inCurrency
-  const guards = guardsBeside([...mapped, ...chosen], cells, options)
-  const sources = [...mapped, ...chosen, ...guards].map(
+  const sources = [...mapped, ...chosen].map(
     (source): Source =>
       source.field === 'price in cents' ? { ...source, field: 'price', isInCents: true } : source,
   )
   const missing = neededFields.filter((field) => !sources.some((one) => one.field === field))
-  const repeated = repeatedIn(inCurrency.filter(({ field }) => mainFields.includes(field)))
-  return { layout, names, sources, unread: without(sources, free), isEnglish, missing, repeated }
-}
-
-/** The columns that show a doubtful price, and that only remembered answers would hide. */
-function guardsBeside(sources: Source[], cells: readonly string[], options: HeaderOptions) {
-  if (Object.keys(options.remembered ?? {}).length === 0) return []
-  return headerOf(cells, { ...options, remembered: undefined }).sources.filter(
-    ({ field }) => priceGuards.includes(field) && !sources.some((one) => one.field === field),
-  )
-}
-
-/**
- * Whether the map alone makes the table readable, rather than answering a question. Scripts repeat
- * such imports, and would not find their items again if those got SKUs or options by translation.
- */
-function isMappedByHand(mapped: readonly Source[], free: readonly Heading[]): boolean {
-  const maps = (wanted: Field) => mapped.some(({ field }) => withoutUnit(field) === wanted)
-  const hasRival = free.some(({ name }) => looksLikePrice(name) && priceKindOf(name) !== 'cost')
-  return (
-    maps('price') && (maps('name') || (free.some(({ loose }) => loose === 'name') && !hasRival))
-  )
+  return { layout, cells, names, sources, unread: without(sources, free), missing }
 }
 
 const withoutUnit = (field: Field): Field => (field === 'price in cents' ? 'price' : field)
@@ -140,37 +108,21 @@ const signKeys = [ownLayout, ...platforms, ...hostedShops, ...tills].map((layout
 }))
 
 /** `free`: the columns without an answer. */
-function applyAnswers(headings: readonly Heading[], { map, remembered }: HeaderOptions) {
-  const given = applyMap(headings, Object.entries(map ?? {}), 'map')
-  const isReplaced = (field: Field | null) =>
-    field !== null &&
-    !listFields.includes(field) &&
-    given.mapped.some((one) => withoutUnit(one.field) === withoutUnit(field))
-  const kept = Object.entries(remembered ?? {}).filter(([, field]) => !isReplaced(field))
-  const { mapped, free } = applyMap(given.free, kept, 'remembered')
-  return { mapped: [...given.mapped, ...mapped], free }
-}
-
-function applyMap(
-  headings: readonly Heading[],
-  entries: readonly (readonly [string, MappableField | null])[],
-  origin: Source['origin'],
-) {
+function applyMap(headings: readonly Heading[], map: ReadOptions['map']) {
+  const entries = Object.entries(map ?? {})
   const mapped: Source[] = []
   const free: Heading[] = []
   for (const heading of headings) {
-    const field = entries.find(([name]) =>
-      isSameName(name, labelOf(heading.name, heading.place)),
-    )?.[1]
+    const field = entries.find(([name]) => isSameName(name, heading.name))?.[1]
     if (field === undefined) free.push(heading)
-    else if (field !== null) mapped.push({ ...heading, field, origin })
+    else if (field !== null) mapped.push({ ...heading, field, origin: 'map' })
   }
   return { mapped, free }
 }
 
-const wantedByLayout = new Map<Layout, Record<'english' | 'foreign', readonly Wanted[]>>()
+const wantedByLayout = new Map<Layout, readonly Wanted[]>()
 
-function wantedBy(layout: Layout): Record<'english' | 'foreign', readonly Wanted[]> {
+function wantedBy(layout: Layout): readonly Wanted[] {
   const known = wantedByLayout.get(layout)
   if (known !== undefined) return known
   const ofDetails = detailNames.map((name) => [name, [name, ...detailRules[name].columns]] as const)
@@ -179,29 +131,25 @@ function wantedBy(layout: Layout): Record<'english' | 'foreign', readonly Wanted
   const lists = layout === tableLayout ? [...ofDetails, ...ofLayout] : [...ofLayout, ...ofDetails]
   const spellings = (field: Field, name: ColumnName, leftOutIf?: RegExp): Wanted[] =>
     keysOf(name).map((key) => ({ field, key, leftOutIf }))
-  const all = [
+  const wanted = [
     ...lists.flatMap(([field, names]) => names.map((name) => spellings(field, name))),
     ...Object.entries(layout.leftOutIf ?? {}).map(([name, is]) => spellings('status', name, is)),
-  ]
-  const forSafety = all
-    .flatMap((one) => one.slice(1))
-    .filter((one) => safetyFields.includes(one.field))
-  const english = [...all.flatMap((one) => one.slice(0, 1)), ...forSafety]
-  const wanted = { english, foreign: all.flat() }
+  ].flat()
   wantedByLayout.set(layout, wanted)
   return wanted
 }
 
 /** `Price` comes before `Price (old)`, which is taken only where nothing fits better. */
-function findSources(headings: readonly Heading[], layout: Layout, isEnglish: boolean): Source[] {
+function findSources(headings: readonly Heading[], layout: Layout): Source[] {
   const sources = new Map<string, Source>()
   const origin = layout === tableLayout || layout.hasLocations ? 'usual' : 'platform'
   for (const how of ['exact', 'loose'] as const) {
     const find = finderOf(without([...sources.values()], headings), how)
-    for (const { field, key, leftOutIf } of wantedBy(layout)[isEnglish ? 'english' : 'foreign']) {
+    for (const { field, key, leftOutIf } of wantedBy(layout)) {
       for (const heading of find(key)) {
         const id = `${heading.place} ${field}`
-        if (!sources.has(id)) sources.set(id, { ...heading, field, leftOutIf, origin })
+        const hasRemark = how === 'loose' && !heading.currency
+        if (!sources.has(id)) sources.set(id, { ...heading, hasRemark, field, leftOutIf, origin })
       }
     }
   }
@@ -209,15 +157,14 @@ function findSources(headings: readonly Heading[], layout: Layout, isEnglish: bo
 }
 
 /** Where a platform's own columns give no value, the usual names count. */
-function withUsualColumns(headings: readonly Heading[], layout: Layout, isEnglish: boolean) {
-  const found = findSources(headings, layout, isEnglish)
+function withUsualColumns(headings: readonly Heading[], layout: Layout) {
+  const found = findSources(headings, layout)
   if (layout === tableLayout) return found
   const isLacking = ({ field }: Source) =>
     mainFields.includes(field) && !found.some((one) => one.field === field)
   // A platform's `Unit price` is that of a kilo, and its `Sale price` does not last.
-  const isMisleading = ({ field, name }: Source) =>
-    field === 'price' && ['unit', 'offer'].includes(priceKindOf(name))
-  const usual = findSources(without(found, headings), tableLayout, isEnglish)
+  const isMisleading = ({ loose }: Source) => loose === 'unitprice' || loose === 'saleprice'
+  const usual = findSources(without(found, headings), tableLayout)
   return [...found, ...bestOfEach(usual.filter((one) => isLacking(one) && !isMisleading(one)))]
 }
 
@@ -236,10 +183,4 @@ function bestOfEach(sources: readonly Source[]): Source[] {
     ({ field }, at) =>
       staying.includes(field) || sources.findIndex((one) => one.field === field) === at,
   )
-}
-
-function repeatedIn(sources: readonly Source[]): string[] {
-  const isRepeated = (one: Source) =>
-    sources.some((other) => other.place < one.place && isSameName(other.name, one.name))
-  return [...new Set(sources.filter(isRepeated).map(({ name }) => name))]
 }

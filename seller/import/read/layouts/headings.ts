@@ -16,6 +16,8 @@ export type Heading = {
   readonly exact: string
   /** The key without a currency, and without what is in brackets. */
   readonly loose: string
+  /** It was recognised only without what is in its brackets, such as `Price (old)`. */
+  readonly hasRemark?: boolean
 }
 
 /** No name of a column is longer, so a cell of data needs no closer look. */
@@ -28,11 +30,7 @@ function keyOf(name: string): string {
   return plain.replace(/[^\p{L}\p{N}]/gu, '').replace(/\d+/g, '#')
 }
 
-/** The byte order mark of UTF-8, after a spreadsheet has opened the file in another encoding. */
-export const misreadMark = /^(ï»¿|Ôªø|ď»ż|п»ї)/
-
-export function headingOf(cell: string, place: number): Heading {
-  const name = cell.replace(misreadMark, '')
+export function headingOf(name: string, place: number): Heading {
   const text = (name.length > HEADING_LENGTH_MAX ? '' : name).replace(
     /(?<=option_)(one|two|three)/,
     (word) => String(numberWords.indexOf(word) + 1),
@@ -85,10 +83,21 @@ export function finderOf(
 
 /** Whether an entry of a `map` means this column. */
 export function isSameName(one: string, other: string): boolean {
-  const tidy = (name: string) =>
-    name.replace(misreadMark, '').normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase()
+  const tidy = (name: string) => name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase()
   return tidy(one) === tidy(other)
 }
+
+/** Gives each column a name of its own: the second `Price` is `Price (2)`. */
+export function labelsOf(cells: readonly string[]): string[] {
+  const seen = new Map<string, number>()
+  return cells.map((cell, place) => {
+    const count = (seen.get(cell.toLowerCase()) ?? 0) + 1
+    seen.set(cell.toLowerCase(), count)
+    return cell !== '' && count > 1 ? `${cell} (${count})` : labelOf(cell, place)
+  })
+}
+
+export const isRepeated = ({ name }: Heading): boolean => / \(\d+\)$/.test(name)
 
 /** What a column is called in messages, and in a `map`. */
 export function labelOf(name: string | undefined, place: number): string {

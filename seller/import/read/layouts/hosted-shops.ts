@@ -10,13 +10,11 @@ const wix: Layout = {
   columns: {
     handle: ['handleId', 'handle'],
     'row type': ['fieldType'],
-    name: ['name'],
     description: ['description', 'plainDescription'],
     category: ['collection', 'primaryCategorySlug', 'categorySlugs'],
     status: ['visible'],
     'option name': ['productOptionName#'],
     'option value': ['productOptionDescription#', 'productOptionChoices#'],
-    sku: ['sku'],
     price: ['price'],
     surcharge: ['surcharge'],
     'regular price': ['strikethroughPrice'],
@@ -26,7 +24,6 @@ const wix: Layout = {
   },
   variants: 'after their product',
   pictureBase: 'https://static.wixstatic.com/media/',
-  hasOwnCategoryIds: true,
   escapes: ['swatches'],
 }
 
@@ -35,20 +32,15 @@ const squarespace: Layout = {
   signs: [['Product ID [Non Editable]'], ['Title', 'Product Page', 'Hosted Image URLs']],
   columns: {
     handle: ['Product URL'],
-    name: ['Title'],
-    category: ['Categories'],
-    keywords: ['Tags'],
     status: ['Visible'],
     'option name': ['Option Name #'],
     'option value': ['Option Value #'],
-    sku: ['SKU'],
     price: ['Price'],
     quantity: ['Stock'],
     pictures: ['Hosted Image URLs'],
   },
   leftOutIf: { 'Product Type': /gift/i },
   variants: 'rows below',
-  hasOwnCategoryIds: true,
 }
 
 const bigCommerce: Layout = {
@@ -57,24 +49,19 @@ const bigCommerce: Layout = {
   columns: {
     'row type': ['Item'],
     'row id': ['ID'],
-    name: ['Name'],
-    category: ['Categories'],
     keywords: ['Search Keywords'],
     status: ['Is Visible'],
     options: ['Options'],
-    sku: ['SKU'],
     barcode: ['UPC/EAN', 'Global Trade Number'],
     price: ['Price'],
     quantity: ['Current Stock'],
     counted: ['Inventory Tracking'],
-    condition: ['Product Condition'],
     pictures: ['Internal Image URL (Export)', 'Image URL (Import)'],
     'variant pictures': ['Variant Image URL'],
   },
   variants: 'after their product',
   // Type=Swatch|Name=Color|Value=Silver[#cccccc]Type=…
   optionPattern: /Name=([^|]*)\|Value=([^|[]*?)(?=\[|Type=\w+\||$)/g,
-  hasOwnCategoryIds: true,
 }
 
 const bigCommerceBulkEdit: Layout = {
@@ -84,7 +71,6 @@ const bigCommerceBulkEdit: Layout = {
     'row type': ['Item Type'],
     'row id': ['Product ID'],
     name: ['Product Name'],
-    category: ['Category'],
     keywords: ['Search Keywords'],
     status: ['Product Visible?', 'Allow Purchases?'],
     options: ['Product Name'],
@@ -93,7 +79,6 @@ const bigCommerceBulkEdit: Layout = {
     price: ['Price'],
     quantity: ['Current Stock Level'],
     counted: ['Track Inventory'],
-    condition: ['Product Condition'],
     pictures: ['Product Image File - #', 'Product Image URL - #'],
   },
   // [RB]Size=S,[CS]Color=Silver:#cccccc
@@ -124,7 +109,6 @@ const ecwid: Layout = {
   },
   leftOutIf: { type: /^category$/i, product_is_available: no },
   variants: 'after their product',
-  hasOwnCategoryIds: true,
 }
 
 export const hostedShops: readonly Layout[] = [

@@ -33,7 +33,10 @@ export type Layout = {
   readonly name: string
   /** A header has this layout if it has all columns of one of these lists. */
   readonly signs: readonly (readonly ColumnName[])[]
-  /** The best first. Of several columns for one value, the first that is filled counts. */
+  /**
+   * The best first. Of several columns for one value, the first that is filled counts. A name, SKU,
+   * category and the like need no entry if their columns have usual names.
+   */
   readonly columns: Readonly<Partial<Record<Field, readonly ColumnName[]>>>
   /** Rows whose cell in such a column matches are not for sale. */
   readonly leftOutIf?: Readonly<Record<string, RegExp>>
@@ -50,10 +53,10 @@ export type Layout = {
   readonly namesItsTracker?: true
   /** Where the pictures are that it names without an address. */
   readonly pictureBase?: string
-  /** Numbers in its category columns are the platform's own. */
-  readonly hasOwnCategoryIds?: true
-  /** Noted if no price of the file has decimals. */
-  readonly ifPricesAreWhole?: string
+  /** Its prices may be in cents, if none has decimals. */
+  readonly mayHaveCents?: true
+  /** It has no prices, and counts the variants of another export in each location. */
+  readonly isInventory?: true
   /** Conditions that it writes as numbers. */
   readonly conditionCodes?: { readonly new: RegExp; readonly used: RegExp }
   /**

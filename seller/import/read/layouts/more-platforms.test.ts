@@ -180,7 +180,7 @@ it('Square: asks which location counts', async () => {
   )
   expect(file.questions.map(({ columns }) => columns)).toEqual([
     ['Current Quantity Mill', 'Current Quantity Pier'],
-    ['Price', 'Price Pier'],
+    ['Price Pier', 'Price'],
   ])
 })
 

@@ -266,11 +266,9 @@ it('Medusa 1', async () => {
     ['Smock, S', 120000, 10],
     ['Smock, L', 130000, 20],
   ])
-  expect(notes(file, 'decide')).toEqual([
-    expect.stringContaining('choose the column as "price in cents"'),
-  ])
+  expect(file.questions).toMatchObject([{ message: expect.stringContaining('may hold cents') }])
   const mapped = await read(text, { map: { 'Price North America [USD]': 'price in cents' } })
-  expect([mapped.items[0]?.price, notes(mapped, 'decide')]).toEqual([1200, []])
+  expect([mapped.items[0]?.price, mapped.questions]).toEqual([1200, []])
   expect(problems(await read(text, { currency: 'GBP' }))).toHaveLength(2)
 })
 

@@ -16,10 +16,8 @@ const shopify: Layout = {
   ],
   columns: {
     handle: ['Handle', 'URL handle'],
-    name: ['Title'],
     description: ['Body (HTML)', 'Description'],
     category: ['Type', 'Custom Product Type', 'Product Category', 'Standardized Product Type'],
-    keywords: ['Tags'],
     status: ['Status', 'Published', 'Published on online store'],
     'option name': ['Option# Name'],
     'option value': ['Option# Value'],
@@ -38,8 +36,25 @@ const shopify: Layout = {
   variants: 'same handle',
   namesItsTracker: true,
   noOption: /^Title=Default( Title)?$|=Default Title$/i,
-  hasOwnCategoryIds: true,
   escapes: ['apostrophe'],
+}
+
+const shopifyInventory: Layout = {
+  ...shopify,
+  name: 'Shopify inventory',
+  signs: [
+    ['Handle', 'Location', 'Committed'],
+    ['Handle', 'Option# Value', 'Location'],
+    ['Handle', 'Option# Value', 'COO'],
+  ],
+  columns: {
+    ...shopify.columns,
+    location: ['Location'],
+    // `On hand` includes what is sold and not shipped. A seller enters her count as the new one.
+    quantity: ['Available', 'On hand (new)'],
+  },
+  hasLocations: true,
+  isInventory: true,
 }
 
 const wooCommerce: Layout = {
@@ -54,13 +69,9 @@ const wooCommerce: Layout = {
   columns: {
     'row id': ['ID'],
     parent: ['Parent'],
-    name: ['Name'],
     description: ['Description', 'Short description'],
-    category: ['Categories'],
-    keywords: ['Tags'],
     'option name': ['Attribute # name', numbered(attribute, nameWords)],
     'option value': ['Attribute # value(s)', numbered(attribute, valueWords)],
-    sku: ['SKU'],
     barcode: [/^gtinupcean/],
     price: ['Regular price', 'Prezzo di listino', 'Prix de base', 'Preço'],
     quantity: ['Stock'],
@@ -70,10 +81,9 @@ const wooCommerce: Layout = {
   },
   leftOutIf: {
     Type: /grouped|external|gift/i,
-    Published: new RegExp(`${no.source}|^(-1|2|draft|private)$`, 'i'),
+    Published: new RegExp(`^(?!${yes.source}|publish)`, 'i'),
   },
   variants: 'name their parent',
-  hasOwnCategoryIds: true,
   escapes: ['entities', 'apostrophe', 'backslash'],
 }
 
@@ -85,13 +95,9 @@ const etsy: Layout = {
     ['TITLE', numbered('varia', 'typ|tipo'), numbered('varia', valueWords)],
   ],
   columns: {
-    name: ['TITLE'],
-    keywords: ['TAGS'],
     'option name': [numbered('varia', nameWords), numbered('varia', 'typ|tipo')],
     'option value': [numbered('varia', valueWords)],
-    sku: ['SKU'],
     price: ['PRICE'],
-    currency: ['CURRENCY_CODE'],
     quantity: ['QUANTITY'],
     pictures: ['IMAGE#'],
   },
@@ -117,7 +123,6 @@ const eBay: Layout = {
     sku: ['Custom label (SKU)', 'Custom label'],
     barcode: ['P:EAN', 'P:UPC', 'P:ISBN', 'Product:EAN', 'Product:UPC', 'Product:ISBN'],
     price: ['Start price', 'Current price', 'Price', 'Buy It Now price'],
-    currency: ['Currency'],
     quantity: ['Available quantity', 'Quantity Available', 'Quantity'],
     condition: ['Condition ID', 'Condition'],
     pictures: ['PicURL', 'Item photo URL', 'Picture URL'],
@@ -128,7 +133,6 @@ const eBay: Layout = {
     Relationship: /compatibility/i,
   },
   variants: 'below their parent',
-  hasOwnCategoryIds: true,
   conditionCodes: { new: /^1[0-7]\d\d\b/, used: /^[2-7]\d{3}\b/ },
 }
 
@@ -141,20 +145,16 @@ const googleMerchant: Layout = {
   ],
   columns: {
     handle: ['item_group_id'],
-    name: ['title'],
     category: ['product_type', 'google_product_category'],
     option: ['color', 'colour', 'size', 'material', 'pattern', 'gender', 'age_group'],
     sku: ['id'],
     price: ['price'],
-    currency: ['currency'],
     quantity: ['quantity', 'sell_on_google_quantity', 'quantity_to_sell_on_facebook', 'inventory'],
     availability: ['availability'],
-    condition: ['condition'],
     status: ['status'],
     pictures: ['image_link', 'additional_image_link', 'additional_image_link #'],
   },
   variants: 'same handle',
-  hasOwnCategoryIds: true,
   escapes: ['entities'],
 }
 
@@ -170,11 +170,8 @@ const magento: Layout = {
     handle: ['url_key'],
     'store view': ['store_view_code'],
     variants: ['configurable_variations'],
-    name: ['name'],
     description: ['description', 'short_description'],
-    category: ['categories'],
     keywords: ['meta_keywords', 'meta_keyword'],
-    sku: ['sku'],
     price: ['price'],
     quantity: ['qty'],
     availability: ['is_in_stock'],
@@ -183,7 +180,6 @@ const magento: Layout = {
   },
   leftOutIf: { product_type: /grouped|bundle|gift/i, product_online: /^(0|2|no|disabled)$/i },
   variants: 'named by their parent',
-  hasOwnCategoryIds: true,
   escapes: ['entities'],
 }
 
@@ -199,7 +195,6 @@ const prestaShop: Layout = {
   columns: {
     'row id': ['Product ID', 'ID'],
     handle: ['URL rewritten'],
-    name: ['Name'],
     description: ['Description', 'Summary', 'Short description'],
     category: ['Categories (x,y,z...)', 'Category'],
     keywords: ['Tags (x,y,z...)'],
@@ -216,12 +211,10 @@ const prestaShop: Layout = {
     ],
     quantity: ['Quantity'],
     oversold: ['Out of stock action', 'Action when out of stock'],
-    condition: ['Condition'],
     pictures: ['Image URLs (x,y,z...)', 'Image'],
   },
   leftOutIf: { 'Available for order': no },
   variants: 'rows below',
-  hasOwnCategoryIds: true,
 }
 
 const vendure: Layout = {
@@ -239,7 +232,6 @@ const vendure: Layout = {
     keywords: ['facets', 'facets:en'],
     'option name': ['optionGroups', 'optionGroups:en'],
     'option value': ['optionValues', 'optionValues:en'],
-    sku: ['sku'],
     price: ['price'],
     quantity: ['stockOnHand'],
     counted: ['trackInventory'],
@@ -248,7 +240,6 @@ const vendure: Layout = {
   },
   variants: 'rows below',
   optionSeparator: '|',
-  hasOwnCategoryIds: true,
   escapes: ['facets'],
 }
 
@@ -283,14 +274,12 @@ const medusa: Layout = {
   variants: 'same handle',
   noOption: /=Default (option value|variant)$/i,
   escapes: ['backslash'],
-  hasOwnCategoryIds: true,
 }
 
 const medusa1: Layout = {
   ...medusa,
   signs: [['Product Handle', 'Product Title', 'Variant Inventory Quantity', 'Option # Name']],
-  ifPricesAreWhole:
-    'prices are taken as they stand. Early versions of Medusa wrote cents: if 1200 means 12.00, choose the column as "price in cents"',
+  mayHaveCents: true,
 }
 
 const shopware: Layout = {
@@ -299,7 +288,6 @@ const shopware: Layout = {
   columns: {
     'row id': ['id'],
     parent: ['parent_id'],
-    name: ['name'],
     status: ['active'],
     sku: ['product_number'],
     price: ['price_gross'],
@@ -307,19 +295,16 @@ const shopware: Layout = {
     pictures: ['cover_media_url'],
   },
   variants: 'name their parent',
-  hasOwnCategoryIds: true,
 }
 
 const amazon: Layout = {
   name: 'Amazon',
   signs: [['item-name', 'seller-sku', 'listing-id']],
   columns: {
-    name: ['item-name'],
     status: ['status'],
     sku: ['seller-sku'],
     price: ['price'],
     quantity: ['quantity'],
-    condition: ['item-condition'],
     pictures: ['image-url'],
   },
   variants: 'same handle',
@@ -328,6 +313,7 @@ const amazon: Layout = {
 
 export const platforms: readonly Layout[] = [
   shopify,
+  shopifyInventory,
   wooCommerce,
   etsy,
   eBay,

@@ -81,3 +81,7 @@ export const tableLayout: Layout = {
   ),
   variants: 'same handle or name',
 }
+
+/** Another platform exports no changes, and the numbers of its categories are its own. */
+export const isHandMade = (layout: Layout): boolean =>
+  layout === tableLayout || layout === ownLayout

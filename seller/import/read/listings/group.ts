@@ -1,12 +1,12 @@
 /** Gathers the rows of each product, in the way that its layout names. */
 import { groupBy } from '../../../../common/group-by.ts'
 import { allCombinations, countCombinations } from '../../../../common/listings.ts'
-import { nfc } from '../../../../common/unicode.ts'
 import type { Field } from '../catalogue.ts'
 import type { VariantRows } from '../layouts/layout.ts'
 import type { Report } from '../report.ts'
 import type { Row, Table } from '../table.ts'
 import { splitAtCommas } from '../values/lists.ts'
+import { cleanLine } from '../values/text.ts'
 import { belowTheirParent, namedByTheirParent, nameTheirParent } from './parents.ts'
 import { type Group, type Product, runs, single } from './product.ts'
 import { listedOptions, namedOptions, varyingColumns } from './raw-options.ts'
@@ -60,7 +60,7 @@ function ofEquals(table: Table, rows: Group): Product {
 
 /** A row with an empty key stands alone. */
 function* byKey(table: Table, keyOf: (row: Row) => string): Iterable<Product> {
-  const groups = groupBy(table.rows, (row) => nfc(keyOf(row)) || row)
+  const groups = groupBy(table.rows, (row) => cleanLine(keyOf(row), 'name', () => undefined) || row)
   for (const rows of groups.values()) yield ofEquals(table, rows)
 }
 

@@ -1,11 +1,8 @@
 /** Keeps what identifies an item unique in a file: its SKU, its handle, or else what it is. */
-import { parseItemId } from '../../../../common/ids.ts'
 import { HANDLE_LENGTH_MAX } from '../../../../common/listings.ts'
 import type { CatalogueItem } from '../catalogue.ts'
 import type { Report } from '../report.ts'
 import { shorten } from '../values/text.ts'
-
-export const SKU_REPEATED = 'imported without its SKU, which an earlier line has'
 
 export class Identities {
   readonly #report: Report
@@ -47,7 +44,12 @@ export class Identities {
     if (key) this.#lines.set(key, line)
     if (item.sku) this.#bySku.set(item.sku, item)
     if (owner !== undefined) {
-      this.#report.tellAbout(line)('changed', 'sku', SKU_REPEATED, sku)
+      this.#report.tellAbout(line)(
+        'changed',
+        'sku',
+        'imported without its SKU, which an earlier line has',
+        sku,
+      )
     }
     return item
   }
@@ -55,9 +57,7 @@ export class Identities {
 
 /** By what the next import would know an item, unless that is its SKU or its handle. */
 function keyOf(item: CatalogueItem): string | undefined {
-  if (item.id === undefined) return item.sku || item.handle ? undefined : descriptionOf(item)
-  // A spreadsheet makes the same date of the ids `3-13` and `13-3`.
-  return parseItemId(item.id) ? item.id : item.id + descriptionOf(item)
+  return item.id ?? (item.sku || item.handle ? undefined : descriptionOf(item))
 }
 
 function descriptionOf(item: CatalogueItem): string {

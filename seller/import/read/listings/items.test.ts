@@ -18,6 +18,11 @@ it('rows with one name and different sizes are a listing', async () => {
   )
 })
 
+it('rows of one name are a listing, whatever blank stands in it', async () => {
+  const text = lines('name,size,price', 'Wool\u00a0Hat,S,5', 'Wool  Hat,L,6')
+  expect(await names(text)).toEqual(['Wool Hat, S', 'Wool Hat, L'])
+})
+
 it('a parent without a price is no item', async () => {
   const file = await read(
     lines('sku,parent sku,name,size,price', 'H,,Hat,,', 'H-S,H,,S,5', 'H-L,H,,L,6'),
@@ -32,22 +37,24 @@ it('a parent without a price is no item', async () => {
   expect(file.items[0]?.handle).toBe('H')
 })
 
-it('joins the options after the second if there are more than three', async () => {
-  const { items } = await read(
+it('refuses variants with more than three options', async () => {
+  const file = await read(
     lines(
       'name,price,size,color,material,style',
       'Hat,5,S,Red,Wool,Flat',
       'Hat,5,L,Blue,Felt,Tall',
     ),
   )
-  expect(items[1]?.options[2]).toEqual({ name: 'Material / Style', value: 'Felt / Tall' })
+  expect(problems(file)).toEqual(
+    [2, 3].map((line) => `${line}: has more than 3 options. Ignore a column of them`),
+  )
 })
 
-it('keeps values apart that are the same when they are cut', async () => {
+it('refuses a value that is the same as another once it is cut', async () => {
   const long = 'Hand-dyed in a deep and very even shade of'
-  expect(await names(lines('name,price,color', `Hat,5,${long} red`, `Hat,5,${long} blue`))).toEqual(
-    ['Hat, Hand-dyed in a deep and very even shade', 'Hat, Hand-dyed in a deep and very even (2)'],
-  )
+  const file = await read(lines('name,price,color', `Hat,5,${long} red`, `Hat,6,${long} blue`))
+  expect(offers(file)).toEqual([['Hat, Hand-dyed in a deep and very even shade', 500, undefined]])
+  expect(problems(file)).toEqual(['3: is the same variant as line 2'])
 })
 
 it('fits the name and the options into the limit together', async () => {
@@ -64,7 +71,7 @@ it('fits the name and the options into the limit together', async () => {
   ])
 })
 
-it('tells variants apart whose options do not', async () => {
+it('tells variants without options apart, and refuses those with the same', async () => {
   expect(await names(lines('handle,name,price,sku', 'h,Hat,5,A', 'h,Hat,5,B'))).toEqual([
     'Hat, A',
     'Hat, B',
@@ -72,8 +79,11 @@ it('tells variants apart whose options do not', async () => {
   const file = await read(
     lines('name,price,size,sku', 'Hat,5,S,A', 'Hat,5,S,B', 'Hat,5,L,', 'Hat,5,L,'),
   )
-  expect(file.items.map(({ options }) => options[0]?.value)).toEqual(['S', 'S (2)', 'L'])
-  expect(problems(file)).toEqual(['5: is the same variant as line 4'])
+  expect(file.items.map(({ options }) => options[0]?.value)).toEqual(['S', 'L'])
+  expect(problems(file)).toEqual([
+    '3: is the same variant as line 2',
+    '5: is the same variant as line 4',
+  ])
 })
 
 it('splits a listing that has too many variants', async () => {

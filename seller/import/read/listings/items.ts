@@ -1,17 +1,6 @@
 /** Turns the products of a table into items that the server accepts. */
-import {
-  OPTION_LENGTH_MAX,
-  type Option,
-  optionsText,
-  VARIANTS_MAX,
-} from '../../../../common/listings.ts'
-import {
-  ATTRIBUTES_DROPPED,
-  type CatalogueItem,
-  type ReadOptions,
-  ROWS_MAX,
-  UnreadableFile,
-} from '../catalogue.ts'
+import { OPTIONS_MAX, type Option, optionsText, VARIANTS_MAX } from '../../../../common/listings.ts'
+import { type CatalogueItem, type ReadOptions, ROWS_MAX, UnreadableFile } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Report, type Tell } from '../report.ts'
 import { isHiddenRow } from '../stray-rows.ts'
 import { cellAt, type Row, type Table } from '../table.ts'
@@ -22,17 +11,17 @@ import { productsOf } from './group.ts'
 import { doubtPrices } from './prices.ts'
 import { type Product, parentOf, type Variant } from './product.ts'
 import { Identities } from './identities.ts'
-import { type Offer, Offers } from './offer.ts'
+import { type Offer, offerReader } from './offer.ts'
 import { labelOf, listingName, wantedHandle } from './naming.ts'
 import { namedOptions, titleOf } from './raw-options.ts'
-import { SharedFields } from './shared.ts'
+import { type Shared, sharedReader } from './shared.ts'
 
 type Context = {
   readonly table: Table
   readonly report: Report
   readonly nameMax: number
-  readonly offers: Offers
-  readonly shared: SharedFields
+  readonly offers: ReturnType<typeof offerReader>
+  readonly sharedOf: (product: Product) => Shared
   readonly identities: Identities
 }
 type ForSale = Variant & { readonly offer: Offer }
@@ -44,8 +33,8 @@ export function itemsOf(table: Table, options: ReadOptions, report: Report): Cat
     table,
     report,
     nameMax: options.limits.itemNameMax,
-    offers: new Offers(table, options),
-    shared: new SharedFields(table, options, report),
+    offers: offerReader(table, options),
+    sharedOf: sharedReader(table, options, report),
     identities: new Identities(report),
   }
   const items: CatalogueItem[] = []
@@ -77,22 +66,30 @@ function itemsOfProduct(product: Product, context: Context): CatalogueItem[] {
   const options = table.isOwn
     ? raw.flatMap((one) => fitOptions([one], room))
     : fitOptions(raw, room)
-  const attributes = droppedAttributes(product, table, tell)
+  noteAttributes(product, table, tell)
   const longest = options.reduce((most, one) => Math.max(most, lengthOf(optionsText(one))), 0)
   const name = fitLine(fullName, longest === 0 ? nameMax : nameMax - 2 - longest, 'name', tell)
-  const shared = context.shared.read(product)
+  const shared = context.sharedOf(product)
   const wanted = wantedHandle(product, { name: fullName, isListing: longest > 0 }, table, tell)
   if (forSale.length > VARIANTS_MAX) {
     tell('changed', 'option', `split into listings of at most ${VARIANTS_MAX} variants`, name)
   }
   let handle: string | undefined
+  const lines = new Map<string, number>()
   return forSale.flatMap(({ row, offer }, at) => {
     if (at % VARIANTS_MAX === 0) handle = wanted && identities.newHandle(wanted)
+    const fault = whyNoVariant(options[at] ?? [], row.line, lines)
+    if (fault !== undefined) {
+      report.refuse(
+        row.line,
+        fault + (table.isOwn ? '. To add another item, empty its handle' : ''),
+      )
+      return []
+    }
     const item = identities.admit({
       line: row.line,
       name,
       options: options[at] ?? [],
-      attributes,
       handle,
       id: table.cell(row, 'id') || undefined,
       exported: table.cell(row, 'exported') || undefined,
@@ -106,6 +103,16 @@ function itemsOfProduct(product: Product, context: Context): CatalogueItem[] {
   })
 }
 
+/** `lines`: those of the earlier variants, by their options. */
+function whyNoVariant(options: readonly Option[], line: number, lines: Map<string, number>) {
+  if (options.length > OPTIONS_MAX)
+    return `has more than ${OPTIONS_MAX} options. Ignore a column of them`
+  const key = options.map(({ name, value }) => `${name}\n${value}`).join('\n')
+  const earlier = lines.get(key)
+  lines.set(key, earlier ?? line)
+  return earlier === undefined ? undefined : `is the same variant as line ${earlier}`
+}
+
 /** The others are left out or refused. */
 function variantsForSale(product: Product, { table, report, offers }: Context): ForSale[] {
   const { head, variants } = product
@@ -113,10 +120,9 @@ function variantsForSale(product: Product, { table, report, offers }: Context): 
   const ofParent = variants[0]?.row === head ? undefined : whyLeftOut(head, head, table)
   if (ofParent !== undefined) report.leaveOut(head.line, ofParent, name)
   const forSale: ForSale[] = []
-  const lines = new Map<string, number>()
   let failed: Row | undefined
   for (const variant of variants) {
-    const { row, options } = variant
+    const { row } = variant
     // Variants that come of one row have one fault.
     if (row === failed) continue
     if (isHiddenRow(row, table.cell(row, 'name') || name, report)) {
@@ -127,18 +133,7 @@ function variantsForSale(product: Product, { table, report, offers }: Context): 
     if (reason !== undefined) report.leaveOut(row.line, reason, table.cell(row, 'name') || name)
     const read = (tell: Tell): Offer => {
       if (cleanLine(name, 'name', () => undefined) === '') throw noName(table.cell(head, 'handle'))
-      const offer = offers.read(variant, product, tell)
-      if (variants.length === 1) return offer
-      const labels = table.isOwn
-        ? []
-        : [offer.sku, table.cell(row, 'name') || name, table.cell(row, 'variant name')]
-      const key = JSON.stringify([options, ...labels])
-      const earlier = lines.get(key)
-      const advice = table.isOwn ? '. To add another item, empty its handle' : ''
-      if (earlier !== undefined)
-        throw new RefusedRow(`is the same variant as line ${earlier}${advice}`)
-      lines.set(key, row.line)
-      return offer
+      return offers.read(variant, product, tell)
     }
     const offer = reason === undefined ? report.attempt(row.line, read) : undefined
     if (offer === undefined) failed = row
@@ -169,18 +164,19 @@ function whyLeftOut(row: Row, head: Row, table: Table): string | undefined {
     }
     if (status === undefined) {
       const message = `its status in "${excerpt(slot.name)}" may mean that it is not for sale. Publish it, or ignore the column`
-      table.doubtByOtherColumn(row, { field: 'quantity', message })
+      table.ask([row], 'quantity', {
+        field: 'status',
+        message,
+        columns: [],
+        ignorable: [slot.name],
+      })
     }
   }
   return undefined
 }
 
 /** A colour that all variants have, or that a single item has, is no option. */
-function droppedAttributes(
-  { head, variants }: Product,
-  table: Table,
-  tell: Tell,
-): Option[] | undefined {
+function noteAttributes({ head, variants }: Product, table: Table, tell: Tell): void {
   const { options = [] } = variants[0] ?? {}
   const named = options.length === 0 ? namedOptions(table, head, head) : []
   const ofColumns = table
@@ -188,9 +184,6 @@ function droppedAttributes(
     .filter((slot) => !options.some(({ name }) => name === titleOf(slot.name)))
     .map((slot) => ({ name: titleOf(slot.name), value: cellAt(head, slot) }))
   const dropped = [...named, ...ofColumns].filter(({ value }) => value !== '')
-  if (dropped.length === 0) return undefined
   const text = dropped.map(({ name, value }) => `${name}: ${value}`).join(', ')
-  tell('changed', 'option', ATTRIBUTES_DROPPED, text)
-  const fitted = (one: string): string => fitLine(one, OPTION_LENGTH_MAX, 'option', () => undefined)
-  return dropped.map(({ name, value }) => ({ name: fitted(name), value: fitted(value) }))
+  if (text) tell('changed', 'option', 'attributes that tell no variants apart are dropped', text)
 }

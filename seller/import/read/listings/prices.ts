@@ -1,15 +1,11 @@
 /** Reads the price of a variant, and says when the file leaves it unclear. */
-import type { DecimalMark, Doubt, Field, ReadOptions } from '../catalogue.ts'
-import { choicesOf, isAmountName } from '../doubts/amounts.ts'
-import { changesIn } from '../doubts/changes.ts'
+import type { DecimalMark, Field } from '../catalogue.ts'
 import { yes } from '../layouts/layout.ts'
-import { priceKindOf } from '../layouts/lookalikes.ts'
 import { excerpt, RefusedRow, type Tell } from '../report.ts'
-import { cellAt, type Row, type Slot, type Table } from '../table.ts'
+import { cellAt, type Row, type Table } from '../table.ts'
 import {
   amountOf,
   decimalMarkOf,
-  hidesDigits,
   isNumber,
   type PriceRules,
   requireCurrency,
@@ -19,31 +15,6 @@ import { isOneRow, type Product, parentOf } from './product.ts'
 
 export function markOf(table: Table, ...fields: Field[]): DecimalMark | undefined {
   return decimalMarkOf(table.rows.flatMap((row) => fields.map((field) => table.cell(row, field))))
-}
-
-export function priceRulesOf(table: Table, options: ReadOptions): PriceRules {
-  const { currency, currencyDecimals, decimalMark } = options
-  return {
-    currency,
-    currencyDecimals,
-    mark: decimalMark ?? markOf(table, 'price', 'regular price'),
-  }
-}
-
-/** For comparing columns. A cell that is no amount in our currency gives undefined. */
-export function amountReader(table: Table, options: ReadOptions) {
-  const rules = priceRulesOf(table, options)
-  return (row: Row, slot: Slot): number | undefined => {
-    const cell = cellAt(row, slot)
-    if (!isNumber(cell)) return undefined
-    try {
-      const mark = rules.mark ?? '.'
-      return amountOf(cell, { ...rules, mark, isInCents: slot.isInCents }, () => undefined)
-    } catch (error) {
-      if (error instanceof RefusedRow) return undefined
-      throw error
-    }
-  }
 }
 
 /** In minor units. Throws RefusedRow. */
@@ -71,25 +42,12 @@ export function priceOf(
     const written = surcharge === '' ? cell : `${cell} + ${surcharge}`
     throw new RefusedRow(`price must be above 0, not ${excerpt(written)}`)
   }
-  if (hidesDigits(cell, slot.isInCents ? 0 : rules.currencyDecimals)) {
-    tell('decide', 'price', 'a spreadsheet may have rounded this price. Check it', cell)
-  }
-  doubtValue(table, row, cell)
   const regularCell = table.cell(priced, 'regular price')
   const regular = isNumber(regularCell) ? amountOf(regularCell, rules, tell) : 0
   if (regular <= price) return price
   const column = excerpt(table.filled(priced, 'regular price')?.name ?? '')
   tell('changed', 'price', `on sale, so the regular price in "${column}" is taken`, regularCell)
   return regular
-}
-
-function doubtValue(table: Table, row: Row, cell: string): void {
-  const { price: ofColumn } = changesIn(table)
-  if (ofColumn !== undefined) table.doubt(row, ofColumn)
-  if (/\d\D*[+＋]$/.test(cell)) {
-    const message = 'the price ends in a plus sign. Write the whole price, as a plain number'
-    table.doubt(row, { field: 'price', message })
-  }
 }
 
 /** Marks the rows of a product whose prices may not be what a buyer pays for one variant. */
@@ -107,32 +65,15 @@ export function doubtPrices(table: Table, product: Product): void {
       'rules or options change this price, and they are not read. Set the price of each variant'
     table.doubt(head, { field: 'price', message })
   } else if (hasOnePrice && variants.length > 1) {
-    table.doubt(head, onePriceDoubt(product, table.cell(head, 'name')))
+    const message =
+      'the file has one price for all variants, but some may cost more. Confirm it, or set the price of each'
+    table.doubt(head, { field: 'price', message, confirms: 'one price' })
   }
-  for (const { row } of variants) {
-    if (table.has('unit') && isPricedByMeasure(table, row)) {
-      const message = 'the price is for a weight or measure. Set the price of one item'
-      table.doubtByOtherColumn(row, { field: 'price', message })
-    }
-  }
-}
-
-function onePriceDoubt({ variants }: Product, listing: string): Doubt {
-  const choices = choicesOf(variants, listing)
-  // Variants with rows of their own had room for their prices.
-  const isLikelyRight = isOneRow(variants)
-    ? choices.every((choice) => choice === 'look')
-    : !choices.includes('amount')
-  const message =
-    'the file has one price for all variants, but some may cost more. Confirm it, or set the price of each'
-  return { field: 'price', message, confirms: 'one price', isOnlyIfAsked: isLikelyRight }
-}
-
-function isPricedByMeasure(table: Table, row: Row): boolean {
-  const unit = table.cell(row, 'unit')
-  if (!isMeasure(unit)) return yes.test(unit)
-  const isUnitPrice = priceKindOf(table.filled(row, 'price')?.name ?? '') === 'unit'
-  if (isUnitPrice || /^(\/|(per|pro|je|par|por|al) )/i.test(unit)) return true
-  // `500 g` is the size of a pack, and `g` beside a column of weights is their unit.
-  return !/\d/.test(unit) && !table.header.unread.some(({ name }) => isAmountName(name))
+  const [unit] = table.slots('unit')
+  if (unit === undefined) return
+  // `500 g` is the size of a pack.
+  const isByMeasure = (cell: string) => yes.test(cell) || (isMeasure(cell) && !/^\d/.test(cell))
+  const measured = variants.map(({ row }) => row).filter((row) => isByMeasure(cellAt(row, unit)))
+  const message = `the price may be for a weight or measure. Set the price of one item, or ignore the column "${excerpt(unit.name)}"`
+  table.ask(measured, 'price', { field: 'price', message, columns: [], ignorable: [unit.name] })
 }

@@ -1,10 +1,9 @@
 /** Reads how many units a variant has. */
 import type { DecimalMark, Field } from '../catalogue.ts'
-import { changesIn, isHandMade } from '../doubts/changes.ts'
 import { no, yes } from '../layouts/layout.ts'
 import type { Tell } from '../report.ts'
 import type { Table } from '../table.ts'
-import { hidesDigits, isNegative, isNumber, unitsOf } from '../values/numbers.ts'
+import { isNumber, unitsOf } from '../values/numbers.ts'
 import { isInStock, isPlaceholder, isSoldAhead, statusOf } from '../values/words.ts'
 import { isOneRow, type Product, parentOf, type Variant } from './product.ts'
 
@@ -30,9 +29,12 @@ export function quantityOf(
     const advice = canAnswer ? 'Enter a quantity' : 'Set its stock after the import'
     tell('decide', 'quantity', `${cause}, but here ${effect}. ${advice}`, name)
   }
-  if (quantity === undefined && availability !== '' && isInStock(availability) === undefined) {
-    const message = 'it has no quantity, and its availability is unclear. Enter a quantity'
-    table.doubtByOtherColumn(row, { field: 'quantity', message })
+  const isUnclear = availability !== '' && isInStock(availability) === undefined
+  if (quantity === undefined && isUnclear && !table.doubtsOf(row)) {
+    const message =
+      'it has no quantity, and its availability is unclear. Choose that column as the quantity, or ignore it'
+    const columns = table.slots('availability').map(({ name }) => name)
+    table.ask([row], 'quantity', { field: 'quantity', message, columns, ignorable: columns })
   }
   if (quantity === undefined && table.has('quantity')) tell('default', 'quantity', 'no quantity')
   return quantity
@@ -89,15 +91,9 @@ function unitsIn(
   const isOfParent = sharesStock(variant)
   const cell = table.cell(isOfParent ? head : variant.row, 'quantity')
   if (cell === '' || cell === '∞' || isPlaceholder(cell)) return undefined
-  const { quantity: ofColumn } = changesIn(table)
-  if (ofColumn !== undefined) table.doubt(variant.row, ofColumn)
   const word = isNumber(cell) ? undefined : isInStock(cell)
   if (word !== undefined) return word ? undefined : 0
-  // The row is in doubt already, and the column may well be no stock.
-  if (table.slots('quantity')[0]?.origin === 'guess' && !/^-?\d+([.,]0+)?$/.test(cell))
-    return undefined
   const units = unitsOf(cell, mark, tell)
-  if (ofColumn === undefined) warnOfCount(table, cell, tell)
   if (!isOfParent && !isOneRow(variants)) return units
   const places =
     placesOfSharers.get(product) ??
@@ -109,16 +105,4 @@ function unitsIn(
     tell('changed', 'quantity', `one ${what} for all variants, so the units are divided`, cell)
   }
   return Math.floor(units / places.size) + Number(place < units % places.size)
-}
-
-/** Only warns, because scripts also write such counts on purpose. */
-function warnOfCount(table: Table, cell: string, tell: Tell): void {
-  if (hidesDigits(cell, 0)) {
-    tell('decide', 'quantity', 'a spreadsheet may have rounded this quantity. Check it', cell)
-  }
-  if (isHandMade(table) && isNegative(cell)) {
-    const message =
-      'a negative quantity means 0 units. If the column holds changes, write the new quantities instead'
-    tell('decide', 'quantity', message, cell)
-  }
 }

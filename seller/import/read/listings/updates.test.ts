@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { doubted, lines, problems, read, workbook } from '../testing.ts'
+import { lines, problems, read } from '../testing.ts'
 
 it.each([
   ['SKU,Stock', 'B-1,0', { sku: 'B-1', quantity: 0 }],
@@ -7,7 +7,11 @@ it.each([
   ['id,price,quantity', '3-17,7,4', { id: '3-17', price: 700, quantity: 4 }],
   ['ID,SKU,New price', '12,B-1,7', { sku: 'B-1', price: 700 }],
   ['SKU,Name,Qty,Shelf', 'B-1,Bowl,4,A', { sku: 'B-1', name: 'Bowl', quantity: 4 }],
-  ['Handle,Variant SKU,Variant Price', 'bowl,B-1,7', { sku: 'B-1', price: 700 }],
+  [
+    'Handle,Variant SKU,Variant Price',
+    'bowl,B-1,7',
+    { sku: 'B-1', handle: 'bowl', options: [], price: 700 },
+  ],
 ])('a list of %s updates just that', async (header, row, update) => {
   const file = await read(lines('Count of May', header, row))
   expect([file.items, file.updates]).toEqual([[], [{ line: 3, ...update }]])
@@ -27,30 +31,9 @@ it('reads all rows of a long list, and an empty cell changes nothing', async () 
   ])
 })
 
-it('doubts an item that is counted twice', async () => {
-  const file = await read(lines('sku,location,qty', 'A,Quay,3', 'B,Quay,1', 'A,Hill,3'))
-  expect(doubted(file)).toEqual(['quantity', '', 'quantity'])
-})
-
 it.each([
   ['sku,name,Hinta,qty', 'B-1,Bowl,7.50,4', 'price'],
   ['sku,name,description,qty', 'B-1,Bowl,Deep,4', 'price'],
 ])('takes no catalogue with %s for such a list', async (header, row, field) => {
   await expect(read(lines(header, row))).rejects.toMatchObject({ missing: [field] })
-})
-
-it('prefers the sheet with a catalogue', async () => {
-  const file = await read(
-    workbook({
-      Count: [
-        ['sku', 'qty'],
-        ['A', 1],
-      ],
-      Items: [
-        ['name', 'price'],
-        ['Bowl', 7],
-      ],
-    }),
-  )
-  expect([file.items.length, file.updates]).toEqual([1, []])
 })

@@ -28,7 +28,6 @@ it.each([
   ['12,-', 1200],
   ['.5', 50],
   ['１２.５', 1250],
-  ['1.2E+03', 120000],
 ])('the price %s', async (cell, amount) => {
   expect(await prices([cell])).toEqual([amount])
   expect(typed(cell)).toEqual({ kind: 'amount', amount })

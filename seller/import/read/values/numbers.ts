@@ -9,7 +9,7 @@ import {
 import { plainDigit } from '../../../../common/unicode.ts'
 import type { DecimalMark } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Tell } from '../report.ts'
-import { currencyName, isCurrencyMark, isOurs } from './currency.ts'
+import { currencyInHeader, currencyName, isCurrencyMark, isOurs } from './currency.ts'
 
 type Written = { readonly isNegative: boolean; readonly digits: string; readonly marks: string[] }
 type Decimal = { readonly whole: string; readonly fraction: string }
@@ -43,24 +43,21 @@ function split(cell: string): Written | undefined {
   const [, before = '', digits = '', after = ''] = match
   const isNegative = /[-−–(]/.test(before) || /^\s*[-−]/.test(after)
   const marks = [before, after].map((side) => side.replace(/[-−–+()]/g, '').trim()).filter(Boolean)
-  return { isNegative, marks, digits: /e/i.test(digits) ? withoutExponent(digits) : digits }
+  const plain = /e/i.test(digits) ? Number(digits.replace(',', '.')).toFixed(6) : digits
+  return { isNegative, marks, digits: plain }
 }
 
 export const isNegative = (cell: string): boolean =>
-  /[1-9]/.test(cell) && isNumber(cell) && split(cell)?.isNegative === true
+  /[^\d.,]/.test(cell) && /[1-9]/.test(cell) && isNumber(cell) && split(cell)?.isNegative === true
 
 /** `+5`, `$+5`, `=+5`, `+10%`, `±5`. Not `10+`, and not `1E+3`. */
 export const hasPlusSign = (cell: string): boolean =>
   /^\D{0,12}[+＋﹢⁺➕±∓]\D{0,6}\p{Nd}/u.test(cell)
 
 /** Whether an exponent stands for some of the digits up to `places` decimals, as in `1.23E+03`. */
-export function hidesDigits(cell: string, places: number): boolean {
+function hidesDigits(cell: string, places: number): boolean {
   const [, fraction = '', exponent] = /\d(?:[.,](\d+))?e\+?(\d+)/i.exec(cell) ?? []
   return Number(exponent) > 0 && fraction.length < Number(exponent) + places
-}
-
-function withoutExponent(digits: string): string {
-  return Number(digits.replace(',', '.')).toFixed(6)
 }
 
 const readings = {
@@ -113,6 +110,8 @@ export function amountOf(cell: string, rules: PriceRules, tell: Tell): number {
     throw new RefusedRow(`price is in cents, but this marketplace counts whole ${currency}`)
   }
   const places = isInCents ? 0 : currencyDecimals
+  // `9+` may cost more.
+  if (/[+＋]$/.test(cell) || hidesDigits(cell, places)) throw notANumber()
   const { digits } = written
   const decimal = decimalOf('price', digits, mark ?? markByCurrency(digits, places))
   if (decimal === undefined) throw notANumber()
@@ -194,7 +193,7 @@ export function unitsOf(cell: string, mark: DecimalMark | undefined, tell: Tell)
   const written = split(cell)
   const isCount = written?.marks.every((word) => unitWords.test(word))
   const decimal = written && isCount ? decimalOf('quantity', written.digits, mark) : undefined
-  if (decimal === undefined || /[1-9]/.test(decimal.fraction)) {
+  if (decimal === undefined || /[1-9]/.test(decimal.fraction) || hidesDigits(cell, 0)) {
     throw new RefusedRow(`quantity must be a whole number, not "${excerpt(cell)}"`)
   }
   const units = Number(decimal.whole)
@@ -209,4 +208,23 @@ export function unitsOf(cell: string, mark: DecimalMark | undefined, tell: Tell)
 /** Whether a cell is a number, with or without a currency or a unit. */
 export function isNumber(cell: string): boolean {
   return split(cell)?.marks.every((word) => isCurrencyMark(word) || unitWords.test(word)) ?? false
+}
+
+/** For comparing two cells. NaN if it is no number. */
+export function roughValueOf(cell: string): number {
+  if (/^\d+(\.\d+)?$/.test(cell)) return Number(cell)
+  const digits = isNumber(cell) ? split(cell)?.digits : undefined
+  const decimal = digits && (readWith('.', digits) ?? readWith(',', digits))
+  return decimal ? Number(`${decimal.whole}.${decimal.fraction}`) : Number.NaN
+}
+
+/** Whether a column has a currency or the word for a price or a cost in its name, or amounts in it. */
+export function looksLikeMoney(name: string, cells: readonly string[]): boolean {
+  if (/pri(ce|x|js)|pre(is|[cç]i?o|zz)|[ck]ost(?!um)|\bco[uû]t|custo\b/i.test(name)) return true
+  const isAmount = (cell: string): boolean => {
+    const written = split(cell)
+    if (written === undefined || !written.marks.every(isCurrencyMark)) return false
+    return written.marks.length > 0 || /[.,]\d\d$/.test(written.digits)
+  }
+  return currencyInHeader(name).currency !== undefined || cells.some(isAmount)
 }

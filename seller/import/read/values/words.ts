@@ -8,19 +8,6 @@ export function folded(text: string): string {
   return text.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '').replaceAll('ß', 'ss')
 }
 
-/** Folded, with one blank between words: `unitPrice_€/kg` becomes `unit price kg`. */
-export function wordsOf(text: string): string {
-  const spaced = text.slice(0, 200).replace(/(?<=\p{Ll})(?=\p{Lu})|(?<=\d)(?=\p{L})/gu, ' ')
-  return folded(spaced.replace('%', ' percent').replace('#', ' number'))
-    .replace(/[^\p{L}\p{N}]+/gu, ' ')
-    .trim()
-}
-
-/** Finds one of these words in what `wordsOf` gives. `*` stands for any letters, and `$` for the end. */
-export function wordPattern(words: string): RegExp {
-  return new RegExp(`\\b(${listOf(words).join('|').replaceAll('*', '[a-z]*')})\\d*\\b`)
-}
-
 const anyOf = (words: string): RegExp =>
   new RegExp(`^(${listOf(words).join('|').replaceAll(' ', '[ _-]?')})$`, 'i')
 
@@ -35,8 +22,8 @@ const notForSale = anyOf(`drafts?, archived?, inactive, disabled, deactivated, h
 const forSale = anyOf(`active, published, publish, enabled, visible, public, live, online, listed,
   for sale, on sale, new, ok, aktiv, actif, activo, attivo, actief, ativo, veröffentlicht, publié,
   publicado, pubblicato, gepubliceerd`)
-const soldOut = anyOf(`out of stock, sold out, sold, no stock, not in stock, oos, unavailable,
-  not available, none, pre order, back order, on back order, back ordered, ausverkauft,
+const soldOut = anyOf(`out of stock, sold out, sold, no stock, not in stock, not stocked, oos,
+  unavailable, not available, none, pre order, back order, on back order, back ordered, ausverkauft,
   nicht vorrätig, nicht auf lager, nicht verfügbar, épuisé, rupture, rupture de stock, indisponible,
   agotado, sin stock, no disponible, esaurito, non disponibile, uitverkocht, niet op voorraad,
   esgotado, sem estoque, indisponível`)
@@ -62,12 +49,11 @@ export function isInStock(cell: string): boolean | undefined {
 /** Whether the cell says that buyers may order what is not in stock. */
 export const isSoldAhead = (cell: string): boolean => soldAhead.test(cell)
 
-export const measureWords = `kg, kilo*, g, gram*, lbs?, pound, oz, ounce, l, lit*, ml, m, met*, ft,
-  foot, yard`
-const measure = wordPattern(measureWords)
-
 /** `kg`, `per 100 g`. */
-export const isMeasure = (cell: string): boolean => measure.test(wordsOf(cell))
+export const isMeasure = (text: string): boolean =>
+  /(?<![\p{L}'’])(k?g|kilo\w*|gram\w*|lbs?|pound|oz|ounce|m?l|lit(re|er)s?|m|met(re|er)s?|foot|yard)(?![\p{L}'’])/iu.test(
+    text,
+  )
 
 const used =
   /used|pre.?(owned|loved)|second.?hand|refurb|renewed|remanufactured|like.new|as new|vintage|for parts|good|acceptable|fair|excellent|graded|worn|gebraucht|occasion|usado|usato|gebruikt/i
@@ -87,7 +73,7 @@ const totalLabel = new RegExp(`^(${total})(:? (${ofWhat}))* ?:?$`, 'iu')
 
 /** `Total` and `Total (12 items):`, but not `Total Eclipse`. */
 export function isTotalLabel(cell: string): boolean {
-  return cell.length < 60 && totalLabel.test(cell)
+  return cell.length < 60 && totalLabel.test(cell.trim())
 }
 
 /** What people and programs write for "no value". */

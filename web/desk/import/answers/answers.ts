@@ -7,8 +7,6 @@ export type ColumnAnswer = {
   readonly column: string
   /** Null: the column is ignored. */
   readonly field: MappableField | null
-  /** It was given for an earlier file, so it ends no doubt about this one. */
-  readonly isRemembered?: boolean
 }
 
 export type Answers = {
@@ -48,15 +46,8 @@ export function columnsInForce({ columns }: Answers): ColumnAnswer[] {
   )
 }
 
-export function mapsOf(answers: Answers): Pick<ReadOptions, 'map' | 'remembered'> {
-  const all = columnsInForce(answers)
-  const mapOf = (some: readonly ColumnAnswer[]) =>
-    Object.fromEntries(some.map(({ column, field }) => [column, field]))
-  return {
-    map: mapOf(all.filter(({ isRemembered }) => !isRemembered)),
-    remembered: mapOf(all.filter(({ isRemembered }) => isRemembered)),
-  }
-}
+export const mapOf = (answers: Answers): ReadOptions['map'] =>
+  Object.fromEntries(columnsInForce(answers).map(({ column, field }) => [column, field]))
 
 /** Undefined unless the text is a whole number of units that an item can have. */
 export function quantityIn(text: string): number | undefined {

@@ -6,6 +6,7 @@ import {
   type Question,
 } from '../../../../seller/import/read/catalogue.ts'
 import { excerpt } from '../../../../seller/import/read/report.ts'
+import { looksLikeMoney } from '../../../../seller/import/read/values/numbers.ts'
 import { counted, isolated } from '../../../kit/words.ts'
 import type { ColumnAnswer, OnColumn } from './answers.ts'
 import { fieldName } from './field-names.ts'
@@ -28,64 +29,45 @@ const NAMED_MAX = 100
 
 const isUsed = ({ field, sample }: Column): boolean => field !== undefined && sample !== ''
 
-export function Columns({ columns, isNeeded, onChange, ...rest }: Props) {
-  const [touched, setTouched] = useState<readonly string[]>([])
+export function Columns({ columns, isNeeded, ...rest }: Props) {
   const isWide = columns.length > UNFOLDED_MAX
-  const unused = columns.filter((one) => isWide && !isUsed(one) && !touched.includes(one.name))
-  const unusedNames = unused.map(({ name }) => name)
-  // While the fold is open, its columns stay in it, so that none moves away under the seller's hand.
-  const [opened, setOpened] = useState(isNeeded && isWide ? unusedNames : undefined)
-  const folded = new Set(opened ?? unusedNames)
-  const inFold = columns.filter(({ name }) => folded.has(name))
-  const choose: OnColumn = (column, field) => {
-    if (!folded.has(column)) setTouched([...touched, column])
-    onChange(column, field)
-  }
+  // They stay in the fold when they get a field, so that none moves away under the seller's hand.
+  const [folded] = useState(columns.filter((one) => isWide && !isUsed(one)).map(({ name }) => name))
+  const [isOpen, setOpen] = useState(isNeeded)
+  const inFold = columns.filter(({ name }) => folded.includes(name))
   const grid = (some: readonly Column[]) => (
     <div class={`mapping ${isWide ? 'wide' : ''}`}>
       {some.map((column) => (
-        <ColumnChoice key={columns.indexOf(column)} {...{ column, ...rest }} onChange={choose} />
+        <ColumnChoice key={column.name} {...{ column, ...rest }} />
       ))}
     </div>
   )
   return (
     <>
-      {grid(columns.filter(({ name }) => !folded.has(name)))}
+      {grid(columns.filter(({ name }) => !folded.includes(name)))}
       {inFold.length > 0 && (
         <details
           class="other-columns"
-          open={opened !== undefined}
-          onToggle={({ currentTarget }) => setOpened(currentTarget.open ? [...folded] : undefined)}
+          open={isOpen}
+          onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
         >
           <summary>
             {counted(inFold.length, 'more column')}
-            {!opened && <small class="muted">{namesOf(inFold)}</small>}
+            {!isOpen && <small class="muted">{namesOf(inFold)}</small>}
           </summary>
-          {opened && grid(inFold)}
+          {isOpen && grid(inFold)}
         </details>
       )}
     </>
   )
 }
 
-function namesOf(unused: readonly Column[]): string {
-  const names = unused.flatMap(({ name, sample }) => (sample ? isolated(excerpt(name)) : []))
-  const empty = unused.length - names.length
-  if (names.length > NAMED_MAX) names.splice(NAMED_MAX, Infinity, 'and more')
-  const ignored = names.length > 0 ? `Ignored: ${names.join(', ')}. ` : ''
-  return ignored + (empty > 0 ? `Empty: ${counted(empty, 'column')}.` : '')
-}
-
-/** Takes the keyboard, and with it the view, to the first column that is ignored. */
-export function goToIgnoredColumn(): void {
-  const first = document.querySelector<HTMLElement>('.mapping .ignored:not(.blank) select')
-  const fold = document.querySelector<HTMLDetailsElement>('.other-columns')
-  if (first !== null || fold === null) {
-    first?.focus()
-    return
-  }
-  fold.open = true
-  fold.querySelector('summary')?.focus()
+function namesOf(columns: readonly Column[]): string {
+  const ignored = columns.filter(({ field, sample }) => field === undefined && sample !== '')
+  const names = ignored.slice(0, NAMED_MAX).map(({ name }) => isolated(excerpt(name)))
+  return names.length > 0
+    ? `Ignored: ${names.join(', ')}${ignored.length > NAMED_MAX ? '…' : '.'}`
+    : ''
 }
 
 /** The value of a guess, so that choosing the same field is a change, which confirms it. */
@@ -104,6 +86,8 @@ function ColumnChoice({ column, recognised, questions, pending, onChange }: Choi
   // So going back to such a field takes the answer back.
   const original = recognised.find((one) => one.name === name)?.field
   const choices = new Set([...mappableFields, original, field].flatMap((one) => one ?? []))
+  // Buyers see an option, and an amount may be what the seller has paid.
+  if (field !== 'option' && looksLikeMoney(name, samples)) choices.delete('option')
   const choose = (text: string): void => {
     if (text === GUESSED) return
     const isRestored = text === 'status' && original === 'status' && !isGuessed
@@ -112,7 +96,7 @@ function ColumnChoice({ column, recognised, questions, pending, onChange }: Choi
   }
   const state = isGuessed ? 'guessed' : field ? '' : 'ignored'
   return (
-    <div class={`field ${state} ${samples.length === 0 ? 'blank' : ''}`}>
+    <div class={`field ${state}`}>
       <label for={id}>
         <bdi>{excerpt(name)}</bdi>
       </label>

@@ -1,13 +1,12 @@
 /** Asks once for what the file leaves open: a category for each of its own, and a quantity. */
 import { useState } from 'preact/hooks'
-import { DEFAULT_CATEGORY } from '../../../../common/listings.ts'
 import { QUANTITY_MAX } from '../../../../common/money.ts'
 import { folded } from '../../../../seller/import/plan/match.ts'
 import type { Gaps } from '../../../../seller/import/plan/types.ts'
 import type { Column } from '../../../../seller/import/read/catalogue.ts'
 import { excerpt } from '../../../../seller/import/read/report.ts'
 import { Button, Field, Select } from '../../../kit/components.tsx'
-import { categoryName, categoryOptions } from '../../../kit/market.ts'
+import { categoryOptions } from '../../../kit/market.ts'
 import { counted, isolated } from '../../../kit/words.ts'
 import { Step } from '../summary.tsx'
 import { type Answers, quantityIn } from './answers.ts'
@@ -82,20 +81,6 @@ export function Categories({ gaps, columns, answers, earlier, onChange }: Props)
       )}
     </Step>
   )
-}
-
-/** An earlier choice for the rest must not take in a new category without a word. */
-export function newCategoriesText({
-  gaps,
-  answers,
-  earlier,
-}: Pick<Props, 'gaps' | 'answers' | 'earlier'>): string | undefined {
-  const { defaultCategory: rest = DEFAULT_CATEGORY } = answers
-  const [first, ...others] = gaps.categories.filter(({ category }) => category === undefined)
-  const isRemembered = rest !== DEFAULT_CATEGORY && rest === earlier?.defaultCategory
-  if (first === undefined || gaps.uncategorised === 0 || !isRemembered) return undefined
-  const more = others.length > 0 ? ` and ${others.length.toLocaleString()} more` : ''
-  return `You have not chosen a category for "${isolated(excerpt(first.name))}"${more}, so these new products go to ${categoryName(rest)} with the rest.`
 }
 
 /** The choice for the rest answers each category that it covers. So only new ones are asked for. */

@@ -4,7 +4,6 @@ import { mayBeIgnored } from '../../../../seller/import/summary.ts'
 import { Button } from '../../../kit/components.tsx'
 import type { Unread } from '../check-file.ts'
 import type { OnColumn } from './answers.ts'
-import { goToIgnoredColumn } from './columns.tsx'
 import { fieldName } from './field-names.ts'
 
 const wordFor = (field: MappableField): string => fieldName(field).toLowerCase()
@@ -14,29 +13,19 @@ export function missingText({ missing }: Unread): string {
 }
 
 /** A list of updates must not get just any column as its titles: that would rename the products. */
-export function WaysToUpdate({
-  reason,
-  columns,
-  onColumn,
-}: Unread & { readonly onColumn: OnColumn }) {
+export function WaysToUpdate({ columns, onColumn }: Unread & { readonly onColumn: OnColumn }) {
   const has = (...fields: Column['field'][]) => columns.some(({ field }) => fields.includes(field))
   const title = columns.find(({ field }) => field === 'name')
   return (
-    <>
-      <p class="muted">
-        Only updating products that you have? Then choose the SKU or the barcode, and the price or
-        the quantity. You need no title.{' '}
-        {title && has('sku', 'barcode') && has('quantity') && (
-          <Button look="link" onClick={() => onColumn(title.name, null)}>
-            Only update the stock
-          </Button>
-        )}
-      </p>
-      <details>
-        <summary>Details</summary>
-        <bdi>{reason}</bdi>
-      </details>
-    </>
+    <p class="muted">
+      Only updating products that you have? Then choose the SKU or the barcode, and the price or the
+      quantity. You need no title.{' '}
+      {title && has('sku', 'barcode') && has('quantity') && (
+        <Button look="link" onClick={() => onColumn(title.name, null)}>
+          Only update the stock
+        </Button>
+      )}
+    </p>
   )
 }
 
@@ -45,11 +34,6 @@ type NoColumnProps = { readonly field: MappableField; readonly columns: readonly
 export function NoColumn({ field, columns }: NoColumnProps) {
   if (!mayBeIgnored(field, { columns })) return null
   return (
-    <p class="muted">
-      Is the {wordFor(field)} in a column that is ignored?{' '}
-      <Button look="link" onClick={goToIgnoredColumn}>
-        Choose the {wordFor(field)} column
-      </Button>
-    </p>
+    <p class="muted">If an ignored column has the {wordFor(field)}, choose it under Columns.</p>
   )
 }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { type Answers, mapsOf, noAnswers, withColumn } from './answers.ts'
+import { type Answers, mapOf, noAnswers, withColumn } from './answers.ts'
 import { CATEGORIES_MAX, FILES_MAX, type FileHeader, keep, LENGTH_MAX, recall } from './saved.ts'
 
 const names = { 0: 'Other', 3: 'Kitchen', 5: 'Garden' }
 
 const fileOf = (...columns: string[]): FileHeader => ({
   name: 'week.csv',
-  columns: columns.map((name) => ({ name })),
+  columns: columns.map((name) => ({ name, field: undefined, sample: '', samples: [] })),
 })
 const file = fileOf('Tuote', 'Hinta', 'Hylly')
 
@@ -30,13 +30,38 @@ const answers: Answers = {
 const stored = (before: unknown, header: FileHeader, given: Answers | undefined): unknown =>
   JSON.parse(JSON.stringify(keep(before, header, given, names)))
 
-it('recalls answers as remembered ones, whatever the order and the case of the columns', () => {
+it('recalls answers, whatever the order and the case of the columns', () => {
   const earlier = recall(stored(undefined, file, answers), fileOf('Hylly', 'HINTA', 'Tuote'), names)
-  expect(earlier).toMatchObject({ fileName: 'week.csv', answers: { ...answers, columns: {} } })
-  expect(mapsOf(earlier?.answers ?? noAnswers)).toEqual({
-    map: {},
-    remembered: { Tuote: 'name', HINTA: 'price', Hylly: null },
+  const recalled = { ...answers, columns: {}, defaultCategory: undefined }
+  expect(earlier).toMatchObject({ fileName: 'week.csv', answers: recalled })
+  expect(mapOf(earlier?.answers ?? noAnswers)).toEqual({
+    Tuote: 'name',
+    HINTA: 'price',
+    Hylly: null,
   })
+})
+
+it('recalls the category for the rest only for a file without categories', () => {
+  const saved = stored(undefined, file, { ...answers, categories: new Map() })
+  expect(recall(saved, file, names)?.answers.defaultCategory).toBe(5)
+})
+
+it.each([
+  ['a hidden price', 'price', { isHidden: true }],
+  ['an ignored unit', null, { field: 'unit' }],
+  ['an ignored currency', null, { field: 'currency' }],
+  ['amounts as an option', 'option', { samples: ['18.40'] }],
+] as const)('asks again about %s', (_, field, about) => {
+  const saved = { version: 1, files: [{ header: ['Osto'], columns: [['Osto', field]] }] }
+  const plain = fileOf('Osto')
+  const next = { ...plain, columns: plain.columns.map((one) => ({ ...one, ...about })) }
+  expect(recall(saved, plain, names)?.answers.columns).toHaveLength(1)
+  expect(recall(saved, next, names)?.answers.columns).toEqual([])
+})
+
+it('recalls nothing for a file without a header', () => {
+  const bare = fileOf('column 1', 'column 2')
+  expect(recall(stored(undefined, bare, answers), bare, names)).toBeUndefined()
 })
 
 it('recalls nothing for a file with a column more or less, or after forgetting', () => {
@@ -62,10 +87,10 @@ it('follows a category to its new number, and drops one that no longer exists', 
 it('lets a column take a field from another, until it is changed again', () => {
   const earlier = recall(stored(undefined, file, answers), file, names)?.answers ?? noAnswers
   const taken = withColumn(earlier, 'Hylly', 'price in cents')
-  expect(mapsOf(taken)).toEqual({ map: { Hylly: 'price in cents' }, remembered: { Tuote: 'name' } })
-  expect(mapsOf(withColumn(taken, 'Hylly', 'sku')).remembered).toHaveProperty('Hinta', 'price')
+  expect(mapOf(taken)).toEqual({ Hylly: 'price in cents', Tuote: 'name' })
+  expect(mapOf(withColumn(taken, 'Hylly', 'sku'))).toHaveProperty('Hinta', 'price')
   const options = withColumn(withColumn(noAnswers, 'Koko', 'option'), 'Väri', 'option')
-  expect(mapsOf(options).map).toEqual({ Koko: 'option', Väri: 'option' })
+  expect(mapOf(options)).toEqual({ Koko: 'option', Väri: 'option' })
 })
 
 it.each([
@@ -92,7 +117,7 @@ it('takes only the sound answers of a damaged file', () => {
   }
   expect(recall({ version: 1, files: [damaged] }, file, names)?.answers).toEqual({
     ...noAnswers,
-    columns: [{ column: 'Tuote', field: 'name', isRemembered: true }],
+    columns: [{ column: 'Tuote', field: 'name' }],
   })
 })
 

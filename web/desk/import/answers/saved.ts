@@ -1,5 +1,6 @@
 /** How answers are stored for the next file. What is stored may be damaged, or of a later release. */
 import { type Column, mappableFields } from '../../../../seller/import/read/catalogue.ts'
+import { looksLikeMoney } from '../../../../seller/import/read/values/numbers.ts'
 import { type Answers, type ColumnAnswer, columnsInForce, quantityIn } from './answers.ts'
 
 const VERSION = 1
@@ -9,10 +10,7 @@ export const CATEGORIES_MAX = 1_000
 export const LENGTH_MAX = 200_000
 
 /** A file, with its columns as they are read without any answer. */
-export type FileHeader = {
-  readonly name: string
-  readonly columns: readonly Pick<Column, 'name'>[]
-}
+export type FileHeader = { readonly name: string; readonly columns: readonly Column[] }
 export type Earlier = { readonly fileName: string; readonly answers: Answers }
 type CategoryNames = Readonly<Record<number, string>>
 
@@ -55,6 +53,13 @@ const namedIn = (header: readonly string[]): string[] =>
 const keyOf = (header: readonly string[]): string => namedIn(header).sort().join('\n')
 const headerOf = ({ columns }: FileHeader): string[] => columns.map(({ name }) => name)
 
+/** An earlier answer never confirms a doubtful price, and never shows an amount to buyers. */
+function needsNewAnswer(column: Column, field: ColumnAnswer['field']): boolean {
+  if (field === 'option') return looksLikeMoney(column.name, column.samples)
+  if (field === null) return column.field === 'unit' || column.field === 'currency'
+  return column.isHidden === true && /^(price|quantity)/.test(field)
+}
+
 /** The answers for the last file with the same columns, in any order, as far as they still apply. */
 export function recall(
   stored: unknown,
@@ -63,13 +68,14 @@ export function recall(
 ): Earlier | undefined {
   const header = headerOf(file)
   const saved = filesIn(stored).find((one) => keyOf(one.header) === keyOf(header))
-  if (saved === undefined) return undefined
+  // Nothing says that two files without a header have the same columns.
+  if (saved === undefined || keyOf(header) === '') return undefined
   const hasMoved = saved.header.map(tidy).join('\n') !== header.map(tidy).join('\n')
   const columns = pairsIn(saved.columns).flatMap(([name, given]): ColumnAnswer | [] => {
-    const column = header.find((one) => tidy(one) === tidy(name))
+    const column = file.columns.find((one) => tidy(one.name) === tidy(name))
     const field = given === null ? null : mappableFields.find((one) => one === given)
-    if (column === undefined || field === undefined || (hasMoved && isUnnamed(column))) return []
-    return { column, field, isRemembered: true }
+    if (column === undefined || field === undefined || (hasMoved && isUnnamed(name))) return []
+    return needsNewAnswer(column, field) ? [] : { column: column.name, field }
   })
   const numbers = new Map<unknown, number>(
     Object.entries(names).map(([number, name]) => [name, Number(number)]),
@@ -84,7 +90,8 @@ export function recall(
     answers: {
       columns,
       categories: new Map(categories),
-      defaultCategory: numbers.get(saved.defaultCategory),
+      // The choice for the rest must not take in a category that is new in this file.
+      defaultCategory: categories.length > 0 ? undefined : numbers.get(saved.defaultCategory),
       quantity: quantityIn(quantity) === undefined ? '' : quantity,
       update: flagIn(saved.update),
       subtractsOpenUnits: flagIn(saved.subtractsOpenUnits),

@@ -3,7 +3,6 @@ import type { CatalogueItem as OwnItem } from '../../api.ts'
 import { lines, read, usualOptions, workbook } from '../read/testing.ts'
 import { planImport } from './plan.ts'
 import { apron, exported, own, plan, usd } from './testing.ts'
-import { matchFile } from './whole-codes.ts'
 
 const nothing = { added: [], changes: [], problems: [] }
 const refused = (...numbers: number[]) => ({
@@ -34,9 +33,6 @@ describe.each([
   ['00520', '520'],
   ['520', '520.0'],
   ['00520', "'00520"],
-  ['5901234123457', '5.90123E+12'],
-  ['5901234123457', '5901230000000'],
-  ['73001234567890168', '73001234567890100'],
   ['3-4', '4-Mar'],
 ])('the SKU %s, which a spreadsheet makes %s,', (whole, seen) => {
   const vase = own(1, 'Vase', { sku: whole })
@@ -48,31 +44,16 @@ describe.each([
   })
 
   it.each([table(`Vase,${whole},13`), list(`${whole},13`)])(
-    'replaces the spoilt one that the shop has got first',
-    async (text) => {
-      const spoilt = [{ ...vase, sku: seen }]
-      await expectChanges(text, spoilt, priced([1, 1_300, { sku: whole }]))
-      expect(await plan(text, spoilt, { update: false })).toMatchObject(nothing)
-    },
+    'finds the item that has got the spoilt one first',
+    (text) => expectChanges(text, [{ ...vase, sku: seen }], priced([1, 1_300])),
   )
 })
 
 describe('520 beside 00520', () => {
   const [vase, bowl] = [own(1, 'Vase', { sku: '00520' }), own(2, 'Bowl', { sku: '520' })]
 
-  it.each([
-    ['another name', table('Bowl,520,13')],
-    ['another condition', 'name,sku,price,condition\nVase,520,13,used'],
-    ['another barcode', 'name,sku,price,barcode\nVase,520,13,222'],
-  ])('is added with %s, and the seller is told', async (_, text) => {
-    const { added, changes, notes } = await plan(text, [{ ...vase, barcode: '111' }])
-    expect([added, changes]).toMatchObject([[{ sku: '520' }], []])
-    expect(notes).toContainEqual(expect.objectContaining({ kind: 'decide', field: 'sku' }))
-  })
-
-  it('is added as a draft where a person can answer', async () => {
-    const { file } = await plan(table('Bowl,520,13'))
-    expect(matchFile(file, [vase]).file.items).toMatchObject([{ isDraft: true }])
+  it('is refused under another name', async () => {
+    expect(await plan(table('Bowl,520,13'), [vase])).toMatchObject(refused(2))
   })
 
   it('does not take the item with this very SKU if it fits two others', async () => {
@@ -91,15 +72,11 @@ describe('520 beside 00520', () => {
     expect(await plan(table('Tall vase,520,13', 'Cup,521,12'), items)).toMatchObject(refused(2))
   })
 
-  it('is the same item under another name if the barcode is the same', async () => {
-    const text = 'name,sku,price,barcode\nUrn,520,12,111'
-    await expectChanges(text, [{ ...vase, barcode: '111' }], [{ id: '3-1', name: 'Urn' }])
-  })
-
-  it('means the item that has it, unless the row names the other', async () => {
+  it('means the item that the row names, in a shop that has both', async () => {
     const both = [vase, bowl]
-    await expectChanges(table('Dish,520,12'), both, [{ id: '3-2', name: 'Dish' }])
-    await expectChanges(list('520,13'), both, priced([2, 1_300]))
+    expect(await plan(table('Dish,520,12'), both)).toMatchObject(refused(2))
+    expect(await plan(list('520,13'), both)).toMatchObject(refused(2))
+    await expectChanges(list('00520,13'), both, priced([1, 1_300]))
     await expectChanges(table('Vase,520,13'), both, priced([1, 1_300]))
     await expectChanges(table('Vase,520,13', 'Bowl,520,14'), both, priced([1, 1_300], [2, 1_400]))
     await expectChanges(table('Bowl,520,14', 'Vase,520,13'), both, priced([2, 1_400], [1, 1_300]))
@@ -120,48 +97,34 @@ describe('rows whose SKUs were all rounded to one', () => {
     names.map((name, at) => `${name},${skuOf(at)},${13 + at}`)
   const wholeSku = (at: number): string => `590123412345600${at}1`
 
-  it.each(['5.90123E+16', '59012341234560000'])('stay apart as %s', async (sku) => {
-    const shop = await shopOf(table(...rows(() => sku)))
-    expect(shop.map(({ name }) => name)).toEqual(names)
-    await expectChanges(table(...rows(() => sku).toReversed()), shop, [])
-    const mended = [2, 1, 0].map((at) => ({ id: `3-${at + 1}`, sku: wholeSku(at) }))
-    await expectChanges(table(...rows(wholeSku).toReversed()), shop, mended)
-
-    const whole = await shopOf(table(...rows(wholeSku)))
-    await expectChanges(table(`Cup,${sku},16`, `Vase,${sku},13`), whole, priced([3, 1_600]))
-    expect(await plan(list(`${sku},16`), whole)).toMatchObject(refused(2))
+  it('are refused with an exponent, and found by name once the column is ignored', async () => {
+    const shop = await shopOf(table(...rows(wholeSku)))
+    const text = table(...rows(() => '5.90123E+16'))
+    for (const items of [[], shop]) expect(await plan(text, items)).toMatchObject(refused(2, 3, 4))
+    expect(await plan(list('5.90123E+16,16'), shop)).toMatchObject(refused(2))
+    const { knownIds, added } = await plan(text, shop, { map: { sku: null } })
+    expect([knownIds.length, added]).toEqual([3, []])
   })
 
-  it('are refused if one may be a renamed item, and added if none can be', async () => {
+  it('need their names, if the code ends in zeros', async () => {
+    const sku = '59012341234560000'
     const shop = await shopOf(table(...rows(wholeSku)))
-    expect(await plan(table('Urn,5.90123E+16,13'), shop)).toMatchObject(refused(2))
-    const text = table('Urn,5.90123E+16,9', ...rows(() => '5.90123E+16'))
-    expect(await plan(text, shop)).toMatchObject({ ...nothing, added: [{ name: 'Urn' }] })
+    await expectChanges(table(`Cup,${sku},16`, `Vase,${sku},13`), shop, priced([3, 1_600]))
+    expect(await plan(table(`Urn,${sku},13`), shop)).toMatchObject(refused(2))
+    expect(await plan(list(`${sku},16`), shop.slice(0, 1))).toMatchObject(refused(2))
   })
 
   it('do not change the one item that has kept the rounded SKU', async () => {
-    const shop = await shopOf(table(...rows(() => '5.90123E+16')))
-    await expectChanges(table('Cup,5.90123E+16,16'), shop, priced([3, 1_600]))
-    expect(await plan(list('5.90123E+16,16'), shop)).toMatchObject(refused(2))
-    expect(await plan(list(`${wholeSku(2)},16`), shop)).toMatchObject(refused(2))
-  })
-
-  it('are told apart by the names in a list', async () => {
-    const text = 'sku,name,quantity\n5.90123E+16,Cup,4\n5.90123E+16,Vase,5'
-    const { knownIds, doubts } = await plan(text, await shopOf(table(...rows(wholeSku))))
-    expect([knownIds, doubts]).toEqual([['3-3', '3-1'], []])
-  })
-
-  it('do not share one item of a list', async () => {
-    const text = list('5.90123E+16,13', '5.90123E+16,13')
-    expect(await plan(text, [own(1, 'Vase', { sku: wholeSku(0) })])).toMatchObject(refused(2, 3))
+    const shop = await shopOf(table(...rows(() => '59012341234560000')))
+    const text = table(...rows(() => '59012341234560000').toReversed())
+    expect(await plan(text, shop)).toMatchObject(refused(2))
   })
 
   it('each find their item among thousands', async () => {
     const items = Array.from({ length: 3_000 }, (_, at) =>
       own(at + 1, `Bolt ${at}`, { sku: String(5_901_230_000_001 + at) }),
     )
-    await expectChanges(table(...items.map(({ name }) => `${name},5.90123E+12,12`)), items, [])
+    await expectChanges(table(...items.map(({ name }) => `${name},5901230000000,12`)), items, [])
   })
 })
 
@@ -170,8 +133,12 @@ describe('a barcode', () => {
 
   it.each(['12345678905', '1.23457E+10'])('is not replaced by %s', async (seen) => {
     await expectChanges(`name,sku,barcode,price\nTea,T,${seen},13`, [tea], priced([1, 1_300]))
-    await expectChanges(`barcode,price\n${seen},13`, [tea], priced([1, 1_300]))
     await expectChanges(exported([tea]).replace("'012345678905", seen), [tea], [])
+  })
+
+  it('finds its item in a list, unless it has lost digits', async () => {
+    await expectChanges('barcode,price\n12345678905,13', [tea], priced([1, 1_300]))
+    expect(await plan('barcode,price\n1.23457E+10,13', [tea])).toMatchObject(refused(2))
   })
 
   it('is replaced by another one, and by the whole one', async () => {
@@ -188,16 +155,17 @@ describe('options, handles and names', () => {
   const sizes = [apron(1, '1/2'), apron(2, '10-12'), apron(3, '1.50'), apron(4, '007')]
   const numbered = [apron(1, 'S', { handle: '0088' }), apron(2, 'M', { handle: '0088' })]
 
-  it('keep the values of variants', async () => {
+  it('are refused if only a spoilt value could find the variant', async () => {
     const rows = ['2-Jan', '12-Oct', '1.5', '7'].map((size) => `apron,Apron,Size,${size},13`)
-    const changes = priced([1, 1_300], [2, 1_300], [3, 1_300], [4, 1_300])
-    await expectChanges(shopify(...rows), sizes, changes)
+    expect(await plan(shopify(...rows), sizes)).toMatchObject(refused(2, 3, 4, 5))
+    const spoilt = [apron(1, '12-Oct')]
+    expect(await plan(shopify('apron,Apron,Size,10-12,12'), spoilt)).toMatchObject(refused(2))
   })
 
-  it('get their whole values later', async () => {
-    const changes = [{ id: '3-1', options: [{ name: 'Size', value: '10-12' }] }]
-    const shop = [apron(1, '12-Oct'), apron(2, '10-12', { handle: 'smock' })]
-    await expectChanges(shopify('apron,Apron,Size,10-12,12'), shop, changes)
+  it('keep the value of a variant that its SKU finds', async () => {
+    const text = 'name,size,sku,price\nApron,12-Oct,A,13\nApron,S,B,12'
+    const shop = [apron(1, '10-12', { sku: 'A' }), apron(2, 'S', { sku: 'B' })]
+    await expectChanges(text, shop, priced([1, 1_300]))
   })
 
   it('refuse a value that fits two variants, and add one beside its whole twin', async () => {
@@ -207,14 +175,10 @@ describe('options, handles and names', () => {
     expect(added).toMatchObject([{ options: [{ value: '7' }] }])
   })
 
-  it('are refused if only a spoilt handle could find the listing', async () => {
+  it('with a spoilt handle find a variant by its name, and add none', async () => {
     const text = shopify('88,Apron,Size,S,13', '88,,,L,12')
-    expect(await plan(text, numbered)).toMatchObject(refused(2, 3))
-    expect(await plan('handle,name,size,price\n88,Apron,M,13', numbered)).toMatchObject(refused(2))
-    const spoilt = numbered.map((item) => ({ ...item, handle: '88' }))
-    expect(await plan(shopify('0088,Apron,Size,S,12'), spoilt)).toMatchObject(refused(2))
-    const { added } = await plan(shopify('88,Cap,Size,S,13'), numbered)
-    expect(added).toMatchObject([{ handle: '88' }])
+    expect(await plan(text, numbered)).toMatchObject({ ...refused(3), changes: priced([1, 1_300]) })
+    expect(await plan(shopify('88,Cap,Size,S,13'), numbered)).toMatchObject(refused(2))
   })
 
   it('keep the handle of a variant that its SKU finds, and do not split its listing', async () => {
@@ -225,9 +189,17 @@ describe('options, handles and names', () => {
   })
 
   it('do not merge two listings whose handles have become one', async () => {
-    const cap = apron(3, 'L', { handle: '88', listing: { id: '2', name: 'Cap' }, sku: 'C' })
+    const cap = apron(3, 'L', {
+      handle: '88',
+      name: 'Cap, L',
+      listing: { id: '2', name: 'Cap' },
+      sku: 'C',
+    })
     const text = 'handle,name,size,sku,price\n88,Apron,S,,13\n88,Cap,L,C,14'
-    expect(await plan(text, [...numbered, cap])).toMatchObject(refused(2, 3))
+    expect(await plan(text, [...numbered, cap])).toMatchObject({
+      ...refused(3),
+      changes: priced([1, 1_300]),
+    })
   })
 
   it('keep what a listing shares if a new variant comes first', async () => {
@@ -252,9 +224,9 @@ describe('options, handles and names', () => {
     )
   })
 
-  it('keep a name that is a number', async () => {
+  it('are refused if only a spoilt name could find the item', async () => {
     const shop = await shopOf('name,price\n007,12\n11/22/63,12')
-    await expectChanges('name,price\n7,13\n11/22/1963,14', shop, priced([1, 1_300], [2, 1_400]))
+    expect(await plan('name,price\n7,13\n11/22/1963,14', shop)).toMatchObject(refused(2, 3))
     expect((await plan('name,price\n7,13\n007,12', shop)).added).toMatchObject([{ name: '7' }])
     const listed = [apron(1, 'S', { handle: '1-50', listing: { id: '1', name: '1.50' } })]
     const { problems, changes } = await plan('name,size,price\n1.5,S,13\n1.5,M,12', listed)
@@ -265,24 +237,27 @@ describe('options, handles and names', () => {
 describe('an export that has lost its apostrophes', () => {
   const items = [
     own(13, 'Vase', { keywords: ['007'], description: '1.10' }),
-    own(0, 'Bowl', { id: '13-3' }),
+    own(0, 'Bowl', { id: '12-3' }),
     apron(4, '08', { sku: '0042' }),
   ]
 
   it('changes only what was edited', async () => {
     const text = exported(items)
-      .replace(/'(3-13|13-3)/g, '13-Mar')
+      .replace("'3-13", '13-Mar')
+      .replace("'12-3", '3-Dec')
       .replace("'3-4", '04.03.2027')
       .replace(/'0*([\d.]*[1-9])0*,/g, '$1,')
-      .replace('Apron', 'Smock')
+      .replace('12.00', '13.00')
+      .replace(',Size,8,', ',Size,08,')
     expect(text).not.toContain("'")
-    await expectChanges(text, items, [{ id: '3-4', name: 'Smock' }])
+    await expectChanges(text, items, priced([13, 1_300]))
   })
 
-  it('is refused where a date fits two ids, and nothing else tells', async () => {
+  it('is refused where nothing but a date tells the item', async () => {
     const text = exported(items.slice(0, 1)).replace("'3-13", '13-Mar').replace('Vase', 'Urn')
     expect(await plan(text, items)).toMatchObject(refused(2))
-    expect(await plan('id,price\n13-Mar,13\n3-4,12', items)).toMatchObject(refused(2))
+    const twins = [...items, own(0, 'Jug', { id: '13-3' })]
+    expect(await plan('id,price\n13-Mar,13\n3-4,12', twins)).toMatchObject(refused(2))
     await expectChanges('id,price\n4-Mar,13\n3-13,12', items, priced([4, 1_300]))
   })
 })
@@ -297,7 +272,7 @@ it('the number cells of a workbook find their items, with and without a format',
   expect([newItems, edits, knownIds.length]).toEqual([[], [], 4])
 })
 
-it('a scale that a workbook has taken for a time keeps its variant', async () => {
+it('a scale that a workbook has taken for a time doubles no variant', async () => {
   const items = [apron(1, '1:43'), apron(2, '1:18')]
   const rows = [103, 78].map(
     (minutes) => ['apron', 'Apron', [minutes / 1_440, 'zeros'], 12] as const,
@@ -306,6 +281,6 @@ it('a scale that a workbook has taken for a time keeps its variant', async () =>
   const file = await read(
     workbook({ Items: [['handle', 'name', 'size', 'price'], ...rows] }, {}, asTime),
   )
-  const { newItems, edits, knownIds } = planImport(file, items, { ...usualOptions, update: true })
-  expect([newItems, edits, knownIds]).toEqual([[], [], ['3-1', '3-2']])
+  const { newItems, edits, problems } = planImport(file, items, { ...usualOptions, update: true })
+  expect([newItems, edits, problems]).toEqual([[], [], refused(2, 3).problems])
 })
