@@ -125,7 +125,13 @@ export function decisionsOf({ doubts, questions, notes }: Outcome): Decision[] {
       }
     },
   )
-  return [...ofDoubts, ...causesOf(notes.filter(({ kind }) => kind === 'decide'))]
+  // Rows that wait for an option may be left out, and then no item is in doubt.
+  const ofOptions = questions
+    .filter(
+      (one) => one.field === 'option' && !doubts.some(({ message }) => message === one.message),
+    )
+    .map((question) => ({ text: question.message, entries: [], more: 0, question }))
+  return [...ofDoubts, ...ofOptions, ...causesOf(notes.filter(({ kind }) => kind === 'decide'))]
 }
 
 function effectText(effect: LineDoubt['effect'], field: LineDoubt['field'], count: number): string {

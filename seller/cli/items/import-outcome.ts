@@ -3,7 +3,8 @@ import { counted } from '../../../common/plural.ts'
 import { oneLine, styled } from '../../../platform/terminal/style.ts'
 import { printResult, say } from '../../../roles/cli/output.ts'
 import type { PlanOptions } from '../../import/plan/types.ts'
-import type { Question } from '../../import/read/catalogue.ts'
+import type { Column, MappableField, Question } from '../../import/read/catalogue.ts'
+import { isNumber } from '../../import/read/values/numbers.ts'
 import { hasOpenDoubts, type Outcome } from '../../import/run.ts'
 import {
   countDiffering,
@@ -134,7 +135,7 @@ const quantityAdvice = (_: Outcome, { dryRun }: Circumstances): string[] =>
     : afterwards('quantities', '--quantity UNITS')
 
 /** Quotes the text so that it can be pasted into a shell. */
-const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
+export const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
 
 /** The flags with which an answer also puts the drafts of this import on sale. */
 function publishing({ doubts }: Outcome, { dryRun }: Circumstances): string {
@@ -151,16 +152,29 @@ export function sayFinding({ text, entries, more }: Finding, indent: string): vo
 
 /** The flags for each column, ready to be pasted into a shell. */
 function sayAnswers(
-  { field, columns }: Question,
+  { field, columns, ignorable }: Question,
   outcome: Outcome,
   circumstances: Circumstances,
 ): void {
-  say('  To answer, repeat the command and add:')
-  const flags = (column: string, to: string): string =>
-    `--map ${quoted(`${column}=${to}`)}${publishing(outcome, circumstances)}`
-  for (const column of columns) {
-    say(`    ${oneLine(`for ${withSample(column, outcome)}: ${flags(column, field)}`)}`)
-    if (columns.length === 1) say(`    ${oneLine(`to ignore it: ${flags(column, 'ignore')}`)}`)
+  if (columns.length + ignorable.length > 0) say('  To answer, repeat the command and add:')
+  const sayFlags = (label: string, names: readonly string[], to: string): void => {
+    const flags = names.map((name) => `--map ${quoted(`${name}=${to}`)}`).join(' ')
+    say(`    ${oneLine(`${label}: ${flags}${publishing(outcome, circumstances)}`)}`)
+  }
+  for (const column of columns) sayFlags(`for ${withSample(column, outcome)}`, [column], field)
+  if (ignorable.length > 0)
+    sayFlags(ignorable.length > 1 ? 'for none' : 'to ignore it', ignorable, 'ignore')
+}
+
+/** The flag for each unread column that could be this field: a price is a number, and a name is none. */
+export function* columnFlags(field: MappableField, columns: readonly Column[]): Generator<string> {
+  const unread = columns.filter((one) => one.field === undefined && one.sample !== '')
+  const fitting = unread.filter(({ samples }) =>
+    samples.some((one) => isNumber(one) === (field === 'price')),
+  )
+  yield `To choose the column with the ${field}, add:${fitting.length > 0 ? '' : ` --map 'COLUMN=${field}'`}`
+  for (const { name, sample } of fitting) {
+    yield `  ${oneLine(`for ${name} (${sample}): --map ${quoted(`${name}=${field}`)}`)}`
   }
 }
 
@@ -197,7 +211,8 @@ function* advice(outcome: Outcome, circumstances: Circumstances): Generator<stri
     yield `The file names ${counted(picturesLeft, 'picture')}. To load those that are missing, add --pictures.`
   }
   if (mayBeCatalogue(outcome)) {
-    yield `No column is read as the name, so the file adds no items. If it has one, add: --map 'COLUMN=name'`
+    yield 'No column is read as the name, so the file adds no items.'
+    yield* columnFlags('name', outcome.columns)
   } else if (outcome.invalid > 0 || outcome.pictures?.problems.length) {
     yield 'Fix these lines and import the file again. Nothing is put up twice.'
   }

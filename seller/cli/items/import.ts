@@ -16,25 +16,30 @@ import { countToLoad, sendPictures } from '../../import/pictures/send.ts'
 import { planImport } from '../../import/plan/plan.ts'
 import type { Plan } from '../../import/plan/types.ts'
 import {
-  type Catalogue,
   type CatalogueFile,
   FILE_BYTES_MAX,
-  MissingColumns,
   mappableFields,
   type ReadOptions,
   ROWS_MAX,
-  UnreadableFile,
 } from '../../import/read/catalogue.ts'
 import { readCatalogue } from '../../import/read/read.ts'
 import { hasOpenDoubts, ImportRun } from '../../import/run.ts'
 import { marketOf } from './export.ts'
 import type { Context } from './flags.ts'
 import { sayIfHeldBack } from './held-back.ts'
-import { type AnswerFlags, addAnswerFlags, answersFrom, askAtTerminal } from './import-answers.ts'
+import {
+  type AnswerFlags,
+  addAnswerFlags,
+  answersFrom,
+  askAtTerminal,
+  readOrAsk,
+} from './import-answers.ts'
 import { printOutcome, sayProblems } from './import-outcome.ts'
 
-type Flags = Pick<ReadOptions, 'map' | 'decimalMark' | 'sheet'> &
+type Flags = Pick<ReadOptions, 'map' | 'decimalMark'> &
   AnswerFlags & {
+    readonly sheet?: readonly string[]
+    readonly allSheets?: true
     readonly dryRun?: boolean
     readonly update?: boolean
     readonly publish?: boolean
@@ -74,7 +79,8 @@ export function addImportCommand(program: Command, context: () => Context): void
     .option('--pictures', 'load the pictures from their paths or addresses')
     .addOption(new Option('--picture-folder <folder>', folder).implies({ pictures: true }))
     .option('--map <column=field>', 'read a column as this field, or "ignore" it', addMapping)
-    .option('--sheet <name>', 'which sheet of a workbook to read')
+    .option('--sheet <name>', 'a sheet of the workbook to read; can be repeated', addSheet)
+    .addOption(new Option('--all-sheets', 'read all visible sheets').conflicts('sheet'))
     .addOption(new Option('--decimal-mark <mark>', mark).choices(['.', ',']))
   addAnswerFlags(command)
   command
@@ -90,6 +96,8 @@ export function addImportCommand(program: Command, context: () => Context): void
     )
     .action((file: string, flags: Flags) => importFile(file, flags, context()))
 }
+
+const addSheet = (name: string, earlier: Flags['sheet'] = []): string[] => [...earlier, name]
 
 function addMapping(text: string, earlier: Flags['map']): Flags['map'] {
   const [, column, name = ''] = /^(.+)=([^=]*)$/s.exec(text) ?? []
@@ -110,12 +118,14 @@ async function importFile(path: string, flags: Flags, context: Context): Promise
   }
   const [market, limits] = await Promise.all([marketOf(context), client.itemLimits()])
   const given = answersFrom(flags, market)
-  const catalogue = await during(
-    () => `Reading ${path}`,
-    () => read(file, { ...flags, ...market, limits }),
-  )
   const isAtTerminal = process.stdin.isTTY === true && process.stderr.isTTY === true
   const asks = isAtTerminal && !context.json && !dryRun && path !== '-'
+  const read = (sheets: ReadOptions['sheets']) =>
+    during(
+      () => `Reading ${path}`,
+      () => readCatalogue(file, { ...flags, ...market, limits, sheets }),
+    )
+  const catalogue = await readOrAsk(read, flags.allSheets ? 'all' : flags.sheet, asks)
   const hasCounts = [...catalogue.items, ...catalogue.updates].some(
     ({ quantity }) => quantity !== undefined,
   )
@@ -159,18 +169,6 @@ export function fileAt(path: string): CatalogueFile {
   const name = basename(path)
   if (about.isFile()) return { name, size: about.size, stream: () => createReadStream(path) }
   return { name, stream: () => Readable.from(piecesOfFile(path, FILE_BYTES_MAX)) }
-}
-
-async function read(file: CatalogueFile, options: ReadOptions): Promise<Catalogue> {
-  try {
-    return await readCatalogue(file, options)
-  } catch (error) {
-    if (!(error instanceof UnreadableFile)) throw error
-    const canMap = error instanceof MissingColumns && error.columns.length > 0
-    const flags = canMap ? error.missing.map((field) => `--map 'COLUMN=${field}'`) : []
-    const hint = canMap ? ` To choose a column, add: ${flags.join(' ')}` : ''
-    throw new UsageError(error.message + hint)
-  }
 }
 
 async function loadPictures(

@@ -20,9 +20,9 @@ export const categoryText = (category: number, { categoryNames }: Market): strin
 
 export const listingNameOf = ({ listing, name }: OwnItem): string => listing?.name ?? name
 
-/** The line has matched a variant by its SKU, and knows nothing of its options. */
+/** The line has matched a variant by its SKU, and lacks some of its options. */
 export const ignoresListing = (line: Line, { options = [] }: OwnItem): boolean =>
-  line.options.length === 0 && options.length > 0 && !(line.id && line.handle)
+  line.options.length < options.length && !(line.id && line.handle)
 
 /** Of what all items of a listing share. */
 export function sharedChanges(line: Line, item: OwnItem, market: Market): Change[] {

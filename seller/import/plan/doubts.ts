@@ -54,13 +54,11 @@ const isNew = (item: OwnItem | undefined): boolean =>
   item === undefined || awaitedBy(item).length > 0
 
 function stands(
-  { isOnlyForNew, isOnlyIfLower, confirms }: Doubt,
+  { confirms }: Doubt,
   { price }: Update,
   item: OwnItem | undefined,
   { confirmed = [] }: PlanOptions,
 ): boolean {
-  if (isOnlyForNew) return isNew(item)
-  if (isOnlyIfLower) return item !== undefined && price !== undefined && price < item.price.amount
   if (confirms === undefined) return true
   if (price === undefined) return false
   // The seller has accepted this price before.

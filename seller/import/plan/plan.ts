@@ -3,26 +3,19 @@ import { groupBy } from '../../../common/group-by.ts'
 import { DEFAULT_CATEGORY } from '../../../common/listings.ts'
 import { counted } from '../../../common/plural.ts'
 import type { CatalogueItem as OwnItem } from '../../api.ts'
-import {
-  ATTRIBUTES_DROPPED,
-  type Catalogue,
-  type CatalogueItem as Line,
-  type Note,
-} from '../read/catalogue.ts'
+import type { Catalogue, CatalogueItem as Line, Note } from '../read/catalogue.ts'
 import { excerpt } from '../read/report.ts'
 import { categoryText, listingNameOf } from './compare.ts'
 import { Answers, noGaps } from './gaps.ts'
-import { withKnownOptions } from './known-options.ts'
 import { planListing } from './listing.ts'
-import { derivedHandle, folded, type Matches } from './match.ts'
-import { awaitedBy, fingerprintOf } from './stock.ts'
+import { folded } from './match.ts'
+import { matchFile } from './spoilt-codes.ts'
+import { fingerprintOf } from './stock.ts'
 import type { Plan, PlanOptions } from './types.ts'
 import { planUpdates } from './updates.ts'
-import { matchFile } from './whole-codes.ts'
 
 export function planImport(read: Catalogue, own: readonly OwnItem[], options: PlanOptions): Plan {
-  const { file, matches: found } = matchFile(completed(read, own), own)
-  const matches = withWaitingDrafts(found, file.items)
+  const { file, matches } = matchFile(read, own)
   const plan: Plan = {
     newItems: [],
     edits: [],
@@ -60,28 +53,8 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
   planUpdates(file.updates, own, context.options, plan)
   const open = { ...file, notes: answers.withoutAnswered(file.notes, file.items, matches) }
   const ofFile = withoutSettled(notesOfFile(open, plan, context.options), lineOf, plan)
-  const notes = [...withoutUntaken(ofFile, plan), ...plan.notes, ...stillOnSale(file, own, lineOf)]
+  const notes = [...ofFile, ...plan.notes, ...stillOnSale(file, own, lineOf)]
   return { ...plan, notes, gaps: answers.gapsOf(file.items, matches, plan) }
-}
-
-/**
- * Of rows with one name and no SKU, an import puts up only the first, as a draft. Once a column is
- * chosen as their option, that draft becomes the first variant, and does not stay beside them.
- */
-function withWaitingDrafts(matches: Matches, lines: readonly Line[]): Matches {
-  const itemOf = new Map(matches.itemOf)
-  const taken = new Set(itemOf.values())
-  const isWaiting = (item: OwnItem) => awaitedBy(item).length > 0 && !taken.has(item)
-  // Deriving a handle for each line takes time.
-  if (![...matches.listings.values()].flat().some(isWaiting)) return matches
-  for (const line of lines) {
-    if (itemOf.has(line) || line.sku || line.options.length === 0) continue
-    const draft = matches.listings.get(derivedHandle(line))?.find(isWaiting)
-    if (draft === undefined) continue
-    itemOf.set(line, draft)
-    taken.add(draft)
-  }
-  return { ...matches, itemOf }
 }
 
 /** An import takes nothing off sale that another shop has archived. So the seller must hear of it. */
@@ -100,14 +73,6 @@ function stillOnSale(
   )
 }
 
-function completed(file: Catalogue, own: readonly OwnItem[]): Catalogue {
-  const items = withKnownOptions(file.items, own)
-  const changed = new Set(items.flatMap((item, at) => (item === file.items[at] ? [] : item.line)))
-  const isOutdated = ({ line = 0, message }: Note) =>
-    message === ATTRIBUTES_DROPPED && changed.has(line)
-  return { ...file, items, notes: file.notes.filter((note) => !isOutdated(note)) }
-}
-
 /** A seller need not decide about uncounted stock again after giving the item some. */
 function withoutSettled(notes: Note[], lineOf: ReadonlyMap<OwnItem, Line>, plan: Plan): Note[] {
   const stocked = new Set(
@@ -116,16 +81,6 @@ function withoutSettled(notes: Note[], lineOf: ReadonlyMap<OwnItem, Line>, plan:
   for (const { field, line } of plan.differences) if (field === 'quantity') stocked.delete(line)
   return notes.filter(
     ({ kind, field, line = 0 }) => kind !== 'decide' || field !== 'quantity' || !stocked.has(line),
-  )
-}
-
-/** If an item keeps its value, it does not matter how that of the file would have been adjusted. */
-function withoutUntaken(notes: readonly Note[], { doubts }: Plan): Note[] {
-  const kept = new Set(
-    doubts.flatMap(({ effect, line, field }) => (effect === 'kept' ? `${line} ${field}` : [])),
-  )
-  return notes.filter(
-    ({ kind, line, field }) => kind !== 'changed' || !kept.has(`${line} ${field}`),
   )
 }
 

@@ -53,23 +53,29 @@ export function Decisions({ outcome, onColumn }: DecisionsProps) {
 
 type ButtonsProps = Required<DecisionsProps> & { readonly question: Question }
 
-function ColumnButtons({ question: { columns, field }, outcome, onColumn }: ButtonsProps) {
-  const answer: OnColumn = (column, chosen) => {
-    onColumn(column, chosen)
+function ColumnButtons({
+  question: { columns, field, ignorable },
+  outcome,
+  onColumn,
+}: ButtonsProps) {
+  const answer = (names: readonly string[], chosen: Question['field'] | null): void => {
+    for (const name of names) onColumn(name, chosen)
     // The question disappears with its buttons.
     document.querySelector<HTMLElement>('.import .start p')?.focus({ preventScroll: true })
   }
   return (
     <div class="row">
       {columns.map((column) => (
-        <Button key={column} onClick={() => answer(column, field)}>
+        <Button key={column} onClick={() => answer([column], field)}>
           <span>
             Use <bdi>{withSample(column, outcome)}</bdi> as {fieldName(field).toLowerCase()}
           </span>
         </Button>
       ))}
-      {columns.length === 1 && (
-        <Button onClick={() => answer(columns[0] ?? '', null)}>Ignore it</Button>
+      {ignorable.length > 0 && (
+        <Button onClick={() => answer(ignorable, null)}>
+          {ignorable.length > 1 ? 'Ignore them' : 'Ignore it'}
+        </Button>
       )}
     </div>
   )
