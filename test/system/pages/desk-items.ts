@@ -84,6 +84,18 @@ export function deskItemTests(visit: () => Visit): void {
     await press(page, 'Done')
     expect(await amounts(3)).toEqual(raised(3).with(0, 777))
 
+    // An unticked row leaves the other pages selected.
+    await page.getByLabel('Filter by category').selectOption('2')
+    await press(page, 'Select all')
+    await page.getByRole('checkbox').nth(1).uncheck()
+    await see(page, 'All products that match, except 1')
+    await press(page, 'Change prices')
+    await page.getByLabel('Change by (%)').fill('5')
+    await see(page, 'Apply to 99 products')
+    await press(page, 'Close')
+    await page.getByLabel('Filter by category').selectOption('3')
+    await expect.poll(() => firstName(page)).toMatch(/^Oak Spoon/)
+
     // Twelve rows fit, and Back returns to the same row of the same page.
     await page.setViewportSize({ width: 1366, height: 768 })
     await press(page, 'Product')

@@ -135,7 +135,9 @@ function Items() {
         <BulkDialog
           action={action}
           load={async (progress) =>
-            selection.isAll ? await loadMatching(query, progress) : asOfNow(selection.rows)
+            selection.isAll
+              ? (await loadMatching(query, progress)).filter(selection.has)
+              : asOfNow(selection.rows)
           }
           onClose={(hasSent) => {
             setAction(undefined)

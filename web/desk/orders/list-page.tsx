@@ -182,9 +182,11 @@ function Actions({ selection, query, hasMore }: ActionsProps) {
   const withSelected = (most: number, act: (orders: readonly OrderBody[]) => unknown) => () =>
     run(async () => {
       const ids = selection.rows.map(({ order }) => order.id)
-      const orders = await session.require(() =>
-        selection.isAll ? allThatMatch(query, most) : ordersWith(ids),
+      const found = await session.require(() =>
+        selection.isAll ? allThatMatch(query, most + selection.leftOutCount) : ordersWith(ids),
       )
+      const orders = found.filter(({ id }) => selection.has({ id: String(id) }))
+      if (orders.length === 0) return toast('No order is selected.')
       if (orders.length > most) toast(`These are the first ${most} of the selected orders.`)
       act(orders.slice(0, most))
     })
@@ -198,7 +200,9 @@ function Actions({ selection, query, hasMore }: ActionsProps) {
     setToReady(undefined)
     if (isDone) selection.clear()
   }
-  const hasPickups = selection.rows.some(({ order }) => order.pickup && order.state === 'open')
+  const hasPickups =
+    (selection.isAll && query.delivery === 'pickup') ||
+    selection.rows.some(({ order }) => order.pickup && order.state === 'open')
   return (
     <>
       {toShip && <ShipManyDialog orders={toShip} onClose={close} />}

@@ -13,9 +13,10 @@ export type Selection<Row extends Identified> = {
   readonly rows: readonly Row[]
   /** All that match are meant. Whoever acts on them has to load them. */
   readonly isAll: boolean
-  has(row: Row): boolean
-  /** `page`: the rows that are shown. They are what remains of "all that match". */
-  set(rows: readonly Row[], isTicked: boolean, page: readonly Row[]): void
+  /** How many of all that match were unticked since. `has` is false for them. */
+  readonly leftOutCount: number
+  has(row: Identified): boolean
+  set(rows: readonly Row[], isTicked: boolean): void
   selectAll(): void
   clear(): void
   /** Has the same rows ticked when the seller comes back to this list. */
@@ -25,7 +26,8 @@ export type Selection<Row extends Identified> = {
 type Ticked<Row> = {
   readonly key: string
   readonly rows: ReadonlyMap<string, Row>
-  readonly isAll: boolean
+  /** Only while all that match are meant: the ids of the exceptions. */
+  readonly leftOut: ReadonlySet<string> | undefined
 }
 
 let aside: { readonly token: string | undefined; readonly ticked: Ticked<Identified> } | undefined
@@ -39,23 +41,30 @@ function takeAside<Row>(): Ticked<Row> | undefined {
 
 /** Empty again whenever `key` changes, so that no action reaches a row of another list. */
 export function useSelection<Row extends Identified>(key: string): Selection<Row> {
-  const none: Ticked<Row> = { key, rows: new Map(), isAll: false }
+  const none: Ticked<Row> = { key, rows: new Map(), leftOut: undefined }
   const [kept, keep] = useState(() => takeAside<Row>() ?? none)
   if (kept.key !== key) keep(none)
   const ticked = kept.key === key ? kept : none
   return {
     rows: [...ticked.rows.values()],
-    isAll: ticked.isAll,
-    has: ({ id }) => ticked.isAll || ticked.rows.has(id),
-    set(changed, isTicked, page) {
-      const rows = new Map(ticked.isAll ? page.map((row) => [row.id, row]) : ticked.rows)
+    isAll: ticked.leftOut !== undefined,
+    leftOutCount: ticked.leftOut?.size ?? 0,
+    has: ({ id }) => (ticked.leftOut ? !ticked.leftOut.has(id) : ticked.rows.has(id)),
+    set(changed, isTicked) {
+      const rows = new Map(ticked.rows)
+      const leftOut = ticked.leftOut && new Set(ticked.leftOut)
       for (const row of changed) {
-        if (isTicked) rows.set(row.id, row)
-        else rows.delete(row.id)
+        if (isTicked) {
+          rows.set(row.id, row)
+          leftOut?.delete(row.id)
+        } else {
+          rows.delete(row.id)
+          leftOut?.add(row.id)
+        }
       }
-      keep({ key, rows, isAll: false })
+      keep({ key, rows, leftOut })
     },
-    selectAll: () => keep({ ...ticked, isAll: true }),
+    selectAll: () => keep({ ...ticked, leftOut: new Set() }),
     clear: () => keep(none),
     putAside() {
       aside = { token: seller.token, ticked }
@@ -76,15 +85,16 @@ type BarProps<Row extends Identified> = {
 /** Stands below the table and stays in view, so that ticking a row moves no other one. */
 export function SelectionBar<Row extends Identified>(props: BarProps<Row>) {
   const { selection, thing, hasMore, children } = props
-  const { rows, isAll } = selection
+  const { rows, isAll, leftOutCount } = selection
   if (rows.length === 0 && !isAll) return null
+  const except = leftOutCount > 0 ? `, except ${leftOutCount}` : ''
   return (
     <section class="selection-bar row" aria-label={`Selected ${thing}s`}>
       <Button look="quiet" icon={X} label="Clear the selection" onClick={selection.clear} />
       <strong role="status">
-        {isAll ? `All ${thing}s that match` : `${counted(rows.length, thing)} selected`}
+        {isAll ? `All ${thing}s that match${except}` : `${counted(rows.length, thing)} selected`}
       </strong>
-      {hasMore && !isAll && (
+      {hasMore && (!isAll || leftOutCount > 0) && (
         <Button look="link" onClick={selection.selectAll}>
           Select all that match
         </Button>

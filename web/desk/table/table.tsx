@@ -54,7 +54,7 @@ export function Table<Row extends Identified>(props: Props<Row>) {
       disabled={isStale}
       checked={own.every(selection.has)}
       indeterminate={isPartly}
-      onChange={(event) => selection.set(own, event.currentTarget.checked, rows)}
+      onChange={(event) => selection.set(own, event.currentTarget.checked)}
     />
   )
   return (
