@@ -1,6 +1,7 @@
 /** Reads `--option Size=S,M,L`, and works out the variants that it means. */
 import { randomBytes } from 'node:crypto'
 import { Option as Flag, InvalidArgumentError } from 'commander'
+import { listIn } from '../../../common/comma-list.ts'
 import {
   allCombinations,
   type Choice,
@@ -20,13 +21,13 @@ export function optionFlag(help: string): Flag {
 const isSameName = (one: { name: string }, other: { name: string }): boolean =>
   one.name.toLowerCase() === other.name.toLowerCase()
 
-/** `\,` is a comma inside a value. `Size=` gives no values. */
+/** `Size=` gives no values. */
 export function addChoice(text: string, before: readonly Choice[] = []): Choice[] {
   const [, name, list = ''] = /^([^=]+)=(.*)$/s.exec(tidyName(text)) ?? []
   if (name === undefined) throw new InvalidArgumentError('Expected NAME=VALUES, as in Size=S,M,L.')
-  const typed = list.split(/(?<!\\),/).map((value) => value.replaceAll('\\,', ',').trim())
+  const typed = listIn(list)
   const known = before.find((choice) => isSameName(choice, { name: name.trim() }))
-  const values = [...new Set([...(known?.values ?? []), ...typed])].filter((value) => value !== '')
+  const values = [...new Set([...(known?.values ?? []), ...typed])]
   if (known === undefined) return [...before, { name: name.trim(), values }]
   return before.map((choice) => (choice === known ? { ...known, values } : choice))
 }

@@ -1,4 +1,5 @@
 /** An item as a seller types it into a form, and the requests that this text means. */
+import { listIn, listText } from '../../../common/comma-list.ts'
 import { type DetailName, detailNames, forEachDetail } from '../../../common/item-details.ts'
 import type { Option } from '../../../common/listings.ts'
 import { type Currency, formatAmount } from '../../../common/money.ts'
@@ -36,7 +37,7 @@ export function draftOf(item: ItemBody, { currencyDecimals }: Currency): Draft {
   return {
     name: item.listing?.name ?? item.name,
     category: String(item.category),
-    keywords: item.keywords.join(', '),
+    keywords: listText(item.keywords),
     condition: item.condition,
     price: formatAmount(item.price.amount, currencyDecimals),
     quantity: String(item.quantity),
@@ -47,12 +48,6 @@ export function draftOf(item: ItemBody, { currencyDecimals }: Currency): Draft {
   }
 }
 
-/** Commas separate them, also those of Arabic and Chinese. Each counts once. */
-export function phrasesIn(text: string): string[] {
-  const phrases = text.split(/[,،，]/).map((phrase) => phrase.trim().replace(/\s+/g, ' '))
-  return [...new Set(phrases)].filter((phrase) => phrase !== '')
-}
-
 /** With -1 for a number that cannot be read. The rules refuse that, and say what is allowed. */
 export function requestOf(draft: Draft, { currency, currencyDecimals }: Currency): ItemRequest {
   const whole = (text: string): number => (/^\d+$/.test(text.trim()) ? Number(text) : -1)
@@ -60,7 +55,7 @@ export function requestOf(draft: Draft, { currency, currencyDecimals }: Currency
   return {
     name: draft.name,
     category: whole(draft.category),
-    keywords: phrasesIn(draft.keywords),
+    keywords: listIn(draft.keywords),
     condition: draft.condition === 'used' ? 'used' : 'new',
     price: { amount: price.kind === 'amount' ? price.amount : -1, currency },
     quantity: whole(draft.quantity),

@@ -16,14 +16,23 @@ import { refuse, requestProblems } from './check.ts'
 import { changedFields, type Draft, emptyDraft, newHandle, newItemOf } from './draft.ts'
 import { FormProblem, OwnFields, Section, SharedFields } from './fields.tsx'
 import { PictureList, usePictureFiles } from './picture-list.tsx'
-import { type Plan, planProblem, repeatedSkus, rowPath, variantDrafts } from './plan.ts'
+import {
+  emptyPlan,
+  type Plan,
+  planProblem,
+  repeatedSkus,
+  rowPath,
+  type TypedOption,
+  variantDrafts,
+  withOptions,
+} from './plan.ts'
 import { codeFields, PlanFields, rowFields } from './plan-fields.tsx'
 import { type Attempt, putUp } from './put-up.ts'
 import { usePublishing } from './status.tsx'
 
 export function NewItemPage() {
   const [draft, setDraft] = useState(emptyDraft)
-  const [plan, setPlan] = useState<Plan>({ options: [], rows: {} })
+  const [plan, setPlan] = useState(emptyPlan)
   /** It may have arrived. The form cannot change until a server has said so. */
   const [unanswered, setUnanswered] = useState<Attempt>()
   const { isBusy, error, run } = useAction()
@@ -32,7 +41,12 @@ export function NewItemPage() {
   const { route } = useLocation()
   const change = (changed: Partial<Draft>) => setDraft((before) => ({ ...before, ...changed }))
   const files = usePictureFiles(draft.pictures, (pictures) => change({ pictures }))
-  useLeaveWarning(changedFields(emptyDraft, draft).length > 0)
+  useLeaveWarning(changedFields(emptyDraft, draft).length + plan.options.length > 0)
+  function changeOptions(options: readonly TypedOption[]): void {
+    const now = withOptions({ plan, draft }, options, codeFields)
+    setPlan(now.plan)
+    setDraft(now.draft)
+  }
   const submit = () =>
     run(async () => {
       const attempt = unanswered ?? {
@@ -79,7 +93,13 @@ export function NewItemPage() {
             title="Variants"
             note="If it comes in several sizes or colours. The shop shows it once, with a picker."
           >
-            <PlanFields plan={plan} pattern={draft} error={error} onChange={setPlan} />
+            <PlanFields
+              plan={plan}
+              pattern={draft}
+              error={error}
+              onChange={setPlan}
+              onOptions={changeOptions}
+            />
           </Section>
         </fieldset>
         {isInDoubt ? (

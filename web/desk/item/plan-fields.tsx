@@ -24,6 +24,7 @@ type Props = {
   readonly pattern: Draft
   readonly error: unknown
   onChange(plan: Plan): void
+  onOptions(options: readonly TypedOption[]): void
 }
 
 export const codeFields: readonly RowField[] = ['sku', ...codeDetails]
@@ -41,10 +42,10 @@ const examples = [
 ]
 
 export function PlanFields(props: Props) {
-  const { plan, onChange } = props
+  const { plan, onOptions } = props
   const { options } = plan
   const combinations = combinationsOf(plan)
-  const add = () => onChange({ ...plan, options: [...options, { name: '', values: '' }] })
+  const add = () => onOptions([...options, { name: '', values: '' }])
   return (
     <>
       {options.map((option, place) => (
@@ -71,13 +72,13 @@ export function PlanFields(props: Props) {
 }
 
 function OptionFields(props: Props & { readonly option: TypedOption; readonly place: number }) {
-  const { plan, error, onChange, option, place } = props
+  const { plan, error, onOptions, option, place } = props
   const [name, values] = examples[place] ?? []
   const typed = (field: keyof TypedOption) => ({
     value: option[field],
     required: true,
     onInput: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) =>
-      onChange({ ...plan, options: plan.options.with(place, { ...option, [field]: value }) }),
+      onOptions(plan.options.with(place, { ...option, [field]: value })),
   })
   const ofAll = place === plan.options.length - 1 ? fieldProblem(error, 'options') : undefined
   const ofValues = fieldProblem(error, `options.${place}.value`)
@@ -95,7 +96,7 @@ function OptionFields(props: Props & { readonly option: TypedOption; readonly pl
         label={`Values of option ${place + 1}`}
         dir="auto"
         placeholder={values}
-        hint="With commas between them."
+        hint="With a comma and a space between them."
         problem={ofValues}
         {...typed('values')}
       />
@@ -103,7 +104,7 @@ function OptionFields(props: Props & { readonly option: TypedOption; readonly pl
         look="quiet"
         icon={X}
         label={`Remove option ${place + 1}`}
-        onClick={() => onChange({ ...plan, options: plan.options.toSpliced(place, 1) })}
+        onClick={() => onOptions(plan.options.toSpliced(place, 1))}
       />
     </div>
   )

@@ -1,4 +1,5 @@
 /** The variants that a new listing will have: every combination of the values of its options. */
+import { listIn } from '../../../common/comma-list.ts'
 import type { FieldProblem } from '../../../common/errors.ts'
 import type { DetailName } from '../../../common/item-details.ts'
 import {
@@ -8,7 +9,7 @@ import {
   type Option,
   VARIANTS_MAX,
 } from '../../../common/listings.ts'
-import { type Draft, emptyDraft, phrasesIn } from './draft.ts'
+import { type Draft, emptyDraft } from './draft.ts'
 
 /** As typed: `Size` and `S, M, L`. */
 export type TypedOption = { readonly name: string; readonly values: string }
@@ -21,19 +22,70 @@ export type Plan = {
   readonly options: readonly TypedOption[]
   /** By rowKey(). So a row stays when the seller adds a value, or corrects the name of an option. */
   readonly rows: Readonly<Record<string, Row>>
+  /** The variants that the form has last shown. It shows none while an option has no values. */
+  readonly shown: readonly (readonly Option[])[]
 }
+
+export const emptyPlan: Plan = { options: [], rows: {}, shown: [] }
 
 export const rowKey = (options: readonly Option[]): string =>
   JSON.stringify(options.map(({ value }) => value))
 
 const choicesOf = ({ options }: Plan): Choice[] =>
-  options.map(({ name, values }) => ({ name, values: phrasesIn(values) }))
+  options.map(({ name, values }) => ({ name, values: listIn(values) }))
 
 /** None while an option has no values, or there would be too many. */
 export function combinationsOf(plan: Plan): Option[][] {
   const choices = choicesOf(plan)
   const count = countCombinations(choices)
   return choices.length === 0 || count === 0 || count > VARIANTS_MAX ? [] : allCombinations(choices)
+}
+
+const isWithin = (some: readonly Option[], all: readonly Option[]): boolean =>
+  some.every(({ value }) => all.some((one) => one.value === value))
+
+/**
+ * What was typed for a variant follows it when an option is added or removed, or a value is
+ * corrected. The row of `S` becomes that of `S, Blue`, and the other way round.
+ */
+function withRowsMoved(plan: Plan, now: readonly (readonly Option[])[]): Plan {
+  const [oldKeys, keys] = [new Set(plan.shown.map(rowKey)), new Set(now.map(rowKey))]
+  const rows = { ...plan.rows }
+  const heirs = new Set(now.filter((one) => !oldKeys.has(rowKey(one))))
+  for (const [place, before] of plan.shown.entries()) {
+    const row = rows[rowKey(before)]
+    if (row === undefined || keys.has(rowKey(before))) continue
+    const corrected = now.length === plan.shown.length ? now[place] : undefined
+    const heir =
+      [...heirs].find(
+        (one) => one.length !== before.length && (isWithin(before, one) || isWithin(one, before)),
+      ) ?? corrected
+    if (heir === undefined || !heirs.delete(heir)) continue
+    delete rows[rowKey(before)]
+    rows[rowKey(heir)] = row
+  }
+  return { ...plan, rows, shown: now }
+}
+
+/**
+ * The form after its options have changed. An item without options counts as one variant. So its
+ * `codes` go to the first variant, and the first row comes back when the last option is removed.
+ */
+export function withOptions(
+  { plan, draft }: { readonly plan: Plan; readonly draft: Draft },
+  options: readonly TypedOption[],
+  codes: readonly RowField[],
+): { readonly plan: Plan; readonly draft: Draft } {
+  const own: Row = Object.fromEntries(codes.map((field) => [field, draft[field]]))
+  const alone: Plan = { options, rows: { [rowKey([])]: own }, shown: [[]] }
+  const changed = plan.options.length === 0 ? alone : { ...plan, options }
+  if (options.length > 0) {
+    const now = combinationsOf(changed)
+    return { plan: now.length === 0 ? changed : withRowsMoved(changed, now), draft }
+  }
+  const { isLeftOut: _, ...row } = withRowsMoved(changed, [[]]).rows[rowKey([])] ?? {}
+  const typed = Object.entries(row).filter(([field, text]) => field in own || text.trim() !== '')
+  return { plan: emptyPlan, draft: { ...draft, ...Object.fromEntries(typed) } }
 }
 
 /** What is wrong with the options as a whole. Undefined: nothing. */
