@@ -87,6 +87,17 @@ async function change(
   printTerms(context, await context.client.setShipping({ zones, localZones, pickup }))
 }
 
+/** The earlier ones are not kept, so the seller gets what she needs to enter them again. */
+async function replaceZones(context: Context, wanted: Zones): Promise<void> {
+  const before = await context.client.shipping()
+  await change(context, () => ({ zones: wanted, localZones: [] }))
+  const zones = allZones(before)
+  if (context.json || zones.length === 0) return
+  if (isAnywhereForFree(before.zones) && !before.localZones?.length) return
+  say('These zones are deleted:')
+  printTable(context, before, zones, zoneColumns, '')
+}
+
 function codesOf(words: readonly string[]): string[] {
   const codeOf = (word: string): string => {
     const code = word === OTHER_COUNTRIES ? word : countryIn(word)
@@ -196,12 +207,12 @@ function addResets(shipping: Command, context: () => Context): void {
     .action(async () => {
       const free = await amountFrom('0', context())
       const zones = [{ countries: [OTHER_COUNTRIES], first: free, further: free }]
-      await change(context(), () => ({ zones, localZones: [] }))
+      await replaceZones(context(), zones)
     })
   shipping
     .command('pickup-only')
-    .description('ship nowhere, so that buyers must collect')
-    .action(() => change(context(), () => ({ zones: [], localZones: [] })))
+    .description('delete all zones, so that buyers must collect')
+    .action(() => replaceZones(context(), []))
 }
 
 type PickupFlags = {

@@ -6,6 +6,7 @@ import {
   repeatedArea,
   tidyPostcode,
 } from '../../../common/orders/postcodes.ts'
+import { OTHER_COUNTRIES } from '../../../common/orders/shipping.ts'
 import type { ShippingTermsBody } from '../../../roles/api/orders.ts'
 import type { ShippingRequest } from '../../../seller/api/orders.ts'
 import { amountText, exampleAmount, settings } from '../../kit/market.ts'
@@ -30,7 +31,7 @@ export type PlaceDraft = {
 }
 
 export type Draft = {
-  /** The zones stay in the form, but are not saved. */
+  /** The zones stay in the form until it is saved. */
   readonly isPickupOnly: boolean
   readonly zones: readonly ZoneDraft[]
   readonly pickup: readonly PlaceDraft[]
@@ -102,6 +103,13 @@ export function addressProblem(place: PlaceDraft, all: readonly PlaceDraft[]): s
 }
 
 const savedZones = ({ isPickupOnly, zones }: Draft): Draft['zones'] => (isPickupOnly ? [] : zones)
+
+/** How many zones saving would delete, although the form hides them. Free shipping is the default. */
+export function hiddenZoneCount({ isPickupOnly, zones }: Draft): number {
+  const isDefault = ({ countries, first, further }: ZoneDraft): boolean =>
+    countries.join() === OTHER_COUNTRIES && amountFrom(first) === 0 && amountFrom(further) === 0
+  return isPickupOnly && !zones.every(isDefault) ? zones.length : 0
+}
 
 export function problemOf(draft: Draft): string | undefined {
   const [zones, { pickup }] = [savedZones(draft), draft]

@@ -6,17 +6,18 @@ import { OTHER_COUNTRIES, shippingLimits } from '../../../common/orders/shipping
 import type { StoreBody } from '../../../common/stores.ts'
 import type { ShippingTermsBody } from '../../../roles/api/orders.ts'
 import { restrictionOf, WhyNot } from '../../kit/account/standing.tsx'
-import { Button, Check, Form, Notice } from '../../kit/components.tsx'
+import { Button, Check, Dialog, Form, Notice } from '../../kit/components.tsx'
 import { Heading, toast } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
 import { settings } from '../../kit/market.ts'
 import { isPickupOnly as hasNoCards } from '../../kit/payment-mode.tsx'
-import { fieldProblem, problemText } from '../../kit/words.ts'
+import { counted, fieldProblem, problemText } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
 import { CountriesDialog } from './countries.tsx'
 import {
   type Draft,
   draftOf,
+  hiddenZoneCount,
   newPlace,
   newZone,
   problemOf,
@@ -59,10 +60,16 @@ function Terms({ terms, stores }: Props) {
   const [hasTried, setHasTried] = useState(false)
   const { isBusy, error, run } = useAction()
   const { isPickupOnly } = draft
+  const [isAsking, setAsking] = useState(false)
+  function submit(): void {
+    setHasTried(true)
+    if (problemOf(draft) !== undefined) return
+    if (hiddenZoneCount(draft) > 0) setAsking(true)
+    else void save()
+  }
   const save = () =>
     run(async () => {
-      setHasTried(true)
-      if (problemOf(draft) !== undefined) return
+      setAsking(false)
       const request = requestFrom(draft)
       // New places have got their ids.
       const now = draftOf(await session.require(() => seller.setShipping(request)))
@@ -73,7 +80,24 @@ function Terms({ terms, stores }: Props) {
     })
   const problem = (hasTried && problemOf(draft)) || (error !== undefined && problemText(error))
   return (
-    <Form onSubmit={save}>
+    <Form onSubmit={submit}>
+      {isAsking && (
+        <Dialog
+          title={`Delete ${counted(hiddenZoneCount(draft), 'shipping zone')}?`}
+          onClose={() => setAsking(false)}
+        >
+          <p>
+            With pickup only, your zones and their rates are deleted. To ship again, you have to
+            enter them anew.
+          </p>
+          <div class="row">
+            <Button look="danger" onClick={save}>
+              Delete and save
+            </Button>
+            <Button onClick={() => setAsking(false)}>Do not save</Button>
+          </div>
+        </Dialog>
+      )}
       {hasNoCards() ? (
         <p>This marketplace takes no cards. Buyers collect their orders, and pay you then.</p>
       ) : (
