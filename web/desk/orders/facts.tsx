@@ -12,6 +12,7 @@ import {
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Badge, Button } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
+import { readableEmail } from '../../kit/account/readable-email.ts'
 import { OrderEmail } from '../../kit/order-email.tsx'
 import { Address, TrackingLink, unitsText } from '../../kit/orders.tsx'
 import { lineMoneyText, repaymentEvents, returnMoneyText } from '../../kit/refunds/words.ts'
@@ -64,7 +65,7 @@ export function CarrierNotes({ order: { id, buyerEmail, contact, shippingMethod,
         <small class="muted">
           Email:{' '}
           <OrderEmail to={buyerEmail} orderId={id}>
-            {buyerEmail}
+            {readableEmail(buyerEmail)}
           </OrderEmail>
         </small>
       )}

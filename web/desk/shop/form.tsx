@@ -5,6 +5,7 @@ import { NAME_LENGTH_MAX } from '../../../common/unicode.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import type { ShopChange } from '../../../seller/api.ts'
 import { Section } from '../../kit/account/parts.tsx'
+import { readableEmail } from '../../kit/account/readable-email.ts'
 import { Button, emailInput, Field, Form, Notice, TextArea } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { useLeaveWarning } from '../../kit/leave-warning.ts'
@@ -23,7 +24,7 @@ function draftOf(shop: ShopBody): Draft {
     text,
     place,
     hours,
-    email,
+    email: readableEmail(email),
     phone,
     dispatchDays,
     returnPolicy: shop.returnPolicy ?? '',
