@@ -28,3 +28,14 @@ export function asText(text = ''): string {
 export function asHarmlessText(text: string): string {
   return asText(text).replace(/([;\t\r\n])(?=[ "]*[=+\-@＝＋－＠])/g, "$1'")
 }
+
+/** A cell that begins like a formula, and has more than the digits and signs of a phone number. */
+const formula = /(^|[;\t\r\n])(?=[ "]*[=+\-@＝＋－＠])(?![+\-][\d ()./-]*(?:$|[;\t\r\n]))/g
+
+/**
+ * For a program, which would print an apostrophe. Postcodes and phone numbers stay as they are. Only
+ * what could be run as a formula gets one, because somebody may still open it in a spreadsheet.
+ */
+export function asPlainText(text: string): string {
+  return text.replace(formula, "$1'")
+}

@@ -17,6 +17,9 @@ export type ShipmentUpload = {
 /** `dryRun`: changes nothing, and only says what would happen. */
 type Mode = { readonly dryRun?: boolean }
 
+export const ordersFileName = (isPlain: boolean): string =>
+  isPlain ? 'orders-for-labels.csv' : 'orders-to-ship.csv'
+
 export function shipmentMethods(api: ApiClient) {
   const { call } = typedCalls<typeof operations>(api)
   const queryOf = ({ dryRun }: Mode) => ({ dryRun: dryRun ? ('true' as const) : undefined })
@@ -43,10 +46,14 @@ export function shipmentMethods(api: ApiClient) {
       const request = { query: queryOf(mode), body: { shipments: [...shipments] } }
       return (await call('POST /v1/shipments', request)).results
     },
-    /** The orders to ship as CSV, with their addresses. RATE_LIMITED during another download. */
-    async downloadShipments(): Promise<string> {
+    /**
+     * The orders to ship as CSV, with their addresses: for a spreadsheet, or `plain` for a label
+     * program. RATE_LIMITED during another download.
+     */
+    async downloadShipments({ plain = false } = {}): Promise<string> {
       const file = { type: 'text/csv', as: 'arraybuffer' } as const
-      const request = { file, lineMs: DOWNLOAD_MAX_MS }
+      const query = { plain: plain ? ('true' as const) : undefined }
+      const request = { query, file, lineMs: DOWNLOAD_MAX_MS }
       const bytes = (await call('GET /v1/shipments/file', request)) as ArrayBuffer
       return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)
     },

@@ -31,6 +31,7 @@ import { namedUnits, unitsOf, unitsOperand } from '../../roles/cli/orders/units.
 import { figure, moneyColumn, printResult, say, shownTime } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { SellerClient } from '../api.ts'
+import { addOrderFile } from './order-file.ts'
 import { addRefund, addRetry, type Refunder } from './order-refunds.ts'
 import { addPickupCommands } from './pickups.ts'
 import { addReturnAnswers } from './return-answers.ts'
@@ -49,6 +50,7 @@ export function addSellersOrders(program: Command, run: WithOrders<SellerClient>
   ])
   addRefund(orders, run)
   addPickupCommands(orders, run)
+  addOrderFile(orders, run)
 }
 
 export function addOrdersCommand(

@@ -75,9 +75,20 @@ export const downloadShipments = defineOperation({
   id: 'downloadShipments',
   summary: 'Download the orders that you have to ship as CSV, with their addresses',
   description: 'Oldest first, without pickups. If reading fails midway, the connection is closed.',
+  query: z.strictObject({
+    plain: z
+      .enum(['true', 'false'], { error: 'must be true or false' })
+      .optional()
+      .meta({
+        description:
+          'For a label program: postcodes and phone numbers have no apostrophe, and the file has no ' +
+          'byte order mark. A spreadsheet would drop their zeros. Formulas still get an apostrophe.',
+      }),
+  }),
   replies: {
     200: {
-      description: 'A CSV file in UTF-8. An apostrophe keeps a cell from becoming a number',
+      description:
+        'A CSV file in UTF-8. Unless `plain`, an apostrophe keeps a cell from becoming a number',
       otherType: 'text/csv',
       headers: { 'Content-Disposition': 'An attachment, with a name for the file' },
     },

@@ -6,6 +6,7 @@ import { pathWithQuery } from '../../../roles/api/request.ts'
 import { FileSender } from '../../../roles/server/accounts/file-sender.ts'
 import { sessionOf } from '../../../roles/server/writes.ts'
 import * as operations from '../../api/operations/shipments.ts'
+import { ordersFileName } from '../../api/shipments.ts'
 import type { SellerOptions } from '../options.ts'
 import { doubtsAbout, pastedProblem } from './cells.ts'
 import { refused } from './plan.ts'
@@ -27,9 +28,10 @@ export function addShipments(api: Api, { groups, sessions }: SellerOptions): voi
 
   const sender = new FileSender(sessions, 'The file of your orders')
   api.operation(operations.downloadShipments, async (call) => {
+    const isPlain = call.query.plain === 'true'
     await sender.send(call, ({ account, withDeadline }) => ({
-      name: 'orders-to-ship.csv',
-      text: ordersFile(account.id, groups, withDeadline),
+      name: ordersFileName(isPlain),
+      text: ordersFile({ sellerId: account.id, isPlain }, groups, withDeadline),
     }))
     return alreadySent
   })

@@ -1,5 +1,5 @@
 /** Writes the orders that a seller has to ship as CSV, one page at a time. read-file.ts reads it back. */
-import { asHarmlessText, csvHeader, csvOf } from '../../../common/csv.ts'
+import { asHarmlessText, asPlainText, csvHeader, csvOf } from '../../../common/csv.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import { pagesOf } from '../../../common/pages.ts'
@@ -8,13 +8,14 @@ import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { Groups } from '../../../roles/server/groups.ts'
 import { readOrderBodies } from '../../../roles/server/order-bodies.ts'
 
-type Cell = (order: OrderBody) => string
+/** `protect` is for the words of people. */
+type Cell = (order: OrderBody, protect: (text: string) => string) => string
 
 /** What a buyer or a seller has written. */
 const words =
   (textOf: (order: OrderBody) => string | undefined): Cell =>
-  (order) =>
-    asHarmlessText(textOf(order) ?? '')
+  (order, protect) =>
+    protect(textOf(order) ?? '')
 
 function contentsOf(order: OrderBody): string {
   const units = toPack(order)
@@ -61,11 +62,13 @@ const columns: Readonly<Record<string, Cell>> = {
 
 /** Oldest first. It leaves out pickups, and the units that stores deliver. */
 export async function* ordersFile(
-  sellerId: number,
+  { sellerId, isPlain }: { readonly sellerId: number; readonly isPlain: boolean },
   { products, customers }: Groups,
   withDeadline: () => { readonly deadline: Deadline },
 ): AsyncGenerator<string> {
-  yield csvHeader(Object.keys(columns))
+  // A program would take a byte order mark for part of the first name.
+  yield isPlain ? csvOf([Object.keys(columns)]) : csvHeader(Object.keys(columns))
+  const protect = isPlain ? asPlainText : asHarmlessText
   const wanted = {
     context: {},
     sellerId,
@@ -79,6 +82,6 @@ export async function* ordersFile(
   for await (const { orders } of pages) {
     const bodies = await readOrderBodies(customers, orders, withDeadline().deadline)
     const toShip = bodies.filter((order) => order.pickup === null && toPack(order).length > 0)
-    yield csvOf(toShip.map((order) => Object.values(columns).map((cell) => cell(order))))
+    yield csvOf(toShip.map((order) => Object.values(columns).map((cell) => cell(order, protect))))
   }
 }

@@ -45,6 +45,11 @@ export function shipmentRules(market: () => Market): void {
       Parcel: '2',
       Units: `2 x ${shop.itemId}`,
     })
+    const plain = await client.downloadShipments({ plain: true })
+    expect(parse(plain, { columns: true })[0]).toEqual({ ...rows[0], 'Postal code': '07743' })
+    const tracked = Buffer.from(plain.replace(/^(\d+),,/gm, '$1,DHL,00340434161094$1'))
+    const fromPlain = await client.uploadShipments(tracked, { dryRun: true })
+    expect(outcomesOf(fromPlain)).toEqual(Array(4).fill('shipped'))
     await shopper.client.cancelOrder(ids[3] ?? 0, shop.units(1))
     // The last rows are on a second page.
     const withNumbers = (numbers: readonly string[]): Buffer => {

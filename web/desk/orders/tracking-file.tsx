@@ -2,7 +2,7 @@
 import { Download, FileUp } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { shipmentFileLimits } from '../../../common/orders/orders.ts'
-import type { ShipmentUpload } from '../../../seller/api/shipments.ts'
+import { ordersFileName, type ShipmentUpload } from '../../../seller/api/shipments.ts'
 import { Button, Dialog, Notice } from '../../kit/components.tsx'
 import { whenPicked } from '../../kit/files.tsx'
 import { toast, toastProblem } from '../../kit/frame.tsx'
@@ -14,9 +14,33 @@ import { seller, session } from '../seller.ts'
 import { noteChanges } from './inbox.ts'
 import { isChange, Results, summaryOf } from './results.tsx'
 
-async function download(): Promise<void> {
-  const text = await session.require(() => seller.downloadShipments())
-  saveFile('orders-to-ship.csv', new Blob([text], { type: 'text/csv' }))
+function DownloadDialog({ onClose }: { readonly onClose: () => void }) {
+  const { isBusy, run } = useAction(toastProblem)
+  const download = (plain: boolean) =>
+    run(async () => {
+      const text = await session.require(() => seller.downloadShipments({ plain }))
+      saveFile(ordersFileName(plain), new Blob([text], { type: 'text/csv' }))
+      onClose()
+    })
+  return (
+    <Dialog title="Download the orders to ship" onClose={onClose}>
+      <div class="stack tight">
+        <Button icon={Download} isOff={isBusy} onClick={() => download(false)}>
+          For a spreadsheet
+        </Button>
+        <small class="muted">An apostrophe keeps the zeros of a postcode: '01067.</small>
+      </div>
+      <div class="stack tight">
+        <Button icon={Download} isOff={isBusy} onClick={() => download(true)}>
+          For a label program
+        </Button>
+        <small class="muted">
+          Postcodes and phone numbers are plain: 01067. Do not save this file in a spreadsheet,
+          which would change them.
+        </small>
+      </div>
+    </Dialog>
+  )
 }
 
 function actionText(results: Checked['results']): string {
@@ -28,17 +52,18 @@ function actionText(results: Checked['results']): string {
 }
 
 export function FileButtons() {
-  const { isBusy, run } = useAction(toastProblem)
-  const [isOpen, setOpen] = useState(false)
+  const [open, setOpen] = useState<'download' | 'upload'>()
+  const close = (): void => setOpen(undefined)
   return (
     <>
-      <Button icon={Download} isBusy={isBusy} onClick={() => run(download)}>
+      <Button icon={Download} onClick={() => setOpen('download')}>
         Download orders
       </Button>
-      <Button icon={FileUp} onClick={() => setOpen(true)}>
+      <Button icon={FileUp} onClick={() => setOpen('upload')}>
         Upload tracking
       </Button>
-      {isOpen && <UploadDialog onClose={() => setOpen(false)} />}
+      {open === 'download' && <DownloadDialog onClose={close} />}
+      {open === 'upload' && <UploadDialog onClose={close} />}
     </>
   )
 }
