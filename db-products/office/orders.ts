@@ -16,8 +16,15 @@ import type {
   OrderList__Output,
 } from '../gen/index.ts'
 import type { ProductGroup } from '../route.ts'
-import { orderMessage, withOwed } from '../orders/messages.ts'
-import { listed, listOrders, mergePages, type Shown, shownSql } from '../orders/queries.ts'
+import { orderMessage } from '../orders/messages.ts'
+import {
+  asDecided,
+  listed,
+  listOrders,
+  mergePages,
+  type Shown,
+  shownSql,
+} from '../orders/queries.ts'
 import { serialNumber } from '../stores/access.ts'
 import { COUNTED_MAX, countsSql, troubleSql } from './waiting-orders.ts'
 
@@ -89,7 +96,7 @@ export const managedOrderQueries = {
 
 function managedOrder(order: Shown, currency: string): Order__Output {
   const { buyer_id: buyerId } = order
-  return { ...orderMessage(withOwed(order), currency), ...(buyerId !== null && { buyerId }) }
+  return { ...orderMessage(asDecided(order), currency), ...(buyerId !== null && { buyerId }) }
 }
 
 async function listWaitingInAllGroups(

@@ -42,6 +42,7 @@ import { withParts } from './parts.ts'
 import { waitMessage } from './pickup-wait.ts'
 import {
   byLineSinceVersion,
+  claimsShownSinceVersion,
   decisionsSinceVersion,
   type Return,
   type SellerOrderRow,
@@ -119,8 +120,10 @@ export async function viewOf(
   const withdrawals = order.withdrawals && { withdrawals: order.withdrawals }
   const words = order.later_words && { later_words: order.later_words }
   const wait = order.pickup_wait && { pickup_wait: order.pickup_wait }
+  const isClaimed = await isGroupAt(claimsShownSinceVersion, tables)
   return succeed({
     ...decided,
+    ...(isClaimed && { returns: withPostageClaimed(order).returns }),
     ...columnsOf(owing, ['repayments', 'refunding']),
     ...withdrawals,
     ...words,
@@ -137,7 +140,7 @@ export function orderReply(
 }
 
 export function orderMessage(view: OrderView, currency: string): Order__Output {
-  const order = withEarlierSpread(withPostageClaimed(view))
+  const order = withEarlierSpread(view)
   const [left, leftOfShipped] = [byLine(leftOfLines(order)), leftOfKept(order)]
   const named = (units: readonly Units[]): OrderUnits__Output[] => unitsMessage(order, units)
   return {

@@ -19,7 +19,8 @@ import { jsonList, showOrder } from '../stores/messages.ts'
 import { IS_OPEN, type StoreOrderRow } from '../stores/tables.ts'
 import { isOwn, noOrder, ownOrder } from './access.ts'
 import { orderMessage, orderReply, type OrderView, withOwed } from './messages.ts'
-import { IS_DISPUTED, type SellerOrderRow } from './tables.ts'
+import { withPostageClaimed } from './money/claims.ts'
+import { endingsSinceVersion, IS_DISPUTED, type SellerOrderRow } from './tables.ts'
 
 export const listed = z.object({
   state: z.enum([...orderStates, '']),
@@ -55,7 +56,7 @@ export const orderQueries = {
     async answer(named, { pool }, context) {
       const text = `${shownSql} WHERE id = $1`
       const [order] = await selectRows<Shown>(pool, 'seller order', text, [named.orderId])
-      if (isOwn(order, named)) return orderReply(withOwed(order), false, context)
+      if (isOwn(order, named)) return orderReply(asDecided(order), false, context)
       throw new AppError('ORDER_NOT_FOUND', noOrder(named.orderId))
     },
   }),
@@ -122,10 +123,17 @@ const dueSql = `
   SELECT ${someOf("state.store_orders WHERE state = 'refunding'", partBytes)} AS parts,
          ${someOf('state.seller_orders WHERE is_due', orderBytes)} AS orders`
 
-export type Shown = SellerOrderRow & Pick<OrderView, 'parts'>
+export type Shown = SellerOrderRow &
+  Pick<OrderView, 'parts'> & { readonly group_version?: number | null }
+
+/** A claim shows the postage only once its group would refund that (money/versions.ts). */
+export function asDecided(order: Shown): OrderView {
+  const isClaimed = (order.group_version ?? 1) >= endingsSinceVersion
+  return withOwed(isClaimed ? withPostageClaimed(order) : order)
+}
 
 export const shownSql = `
-  SELECT whole.*, (
+  SELECT whole.*, (SELECT version FROM state.group_version) AS group_version, (
     SELECT coalesce(jsonb_agg(part ORDER BY id), '[]') FROM (
       SELECT id, state, store_id, lines,
         (SELECT name FROM state.stores WHERE id = store_id) AS store_name
@@ -145,7 +153,7 @@ type Listed = z.output<typeof listed> &
     readonly only?: { readonly name: string; readonly sql: string }
   }
 
-const showIn = (currency: string) => (order: Shown) => orderMessage(withOwed(order), currency)
+const showIn = (currency: string) => (order: Shown) => orderMessage(asDecided(order), currency)
 
 /** By the time of the sale. The place in this order is the same in all groups, and so is the cursor. */
 export async function listOrders(

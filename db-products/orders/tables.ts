@@ -34,6 +34,12 @@ export const byLineSinceVersion = 22
 /** Before this version, no claim asks for the postage, and fewer mails tell how an order ends. */
 export const endingsSinceVersion = 30
 
+/** Before this version, some units that lie in stores go back on sale although they are missing. */
+export const writeOffsSinceVersion = 31
+
+/** Before this version, the result of a command does not mark the claim that asks for the postage. */
+export const claimsShownSinceVersion = 31
+
 /** Minor units that belong to the line of this item. */
 export type LineAmount = { readonly serial: number; readonly amount: number }
 

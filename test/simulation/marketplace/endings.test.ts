@@ -1,10 +1,12 @@
 /** The ways in which an order, a claim and a refund end: the real commands, and the mails that follow. */
 import { describe, expect, it } from 'vitest'
-import { run, tables } from '../../../db-products/calls.fixture.ts'
+import { NEVER_CAME } from '../../../common/orders/never-came.ts'
+import { buyer, run, tables } from '../../../db-products/calls.fixture.ts'
 import { orderBooks } from '../../../db-products/ledger/tables.ts'
 import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { withoutWords } from '../../../db-products/orders/erased.ts'
+import { orderMessage, type OrderView } from '../../../db-products/orders/messages.ts'
 import { orderAt } from '../../../db-products/orders/rows.ts'
 import { returnedText } from '../../../roles/api/order-progress.ts'
 import { type BuyersRequest, leftOf, refundForRequest } from '../../../roles/api/order-money.ts'
@@ -267,6 +269,25 @@ describe('a claim for an order that never came [J25]', () => {
       seller: '',
     })
     expect(tables.all(sellerOrders)[0]?.returns[0]).not.toHaveProperty('withPostage')
+  })
+
+  it.each([
+    [24, 0],
+    [stateVersion, 790],
+  ])('shows the shipping that a group of version %i refunds', async (version, postage) => {
+    await sell({ version })
+    await play(ship())
+    const claimed = await run({
+      type: 'requestReturn',
+      orderId: 1,
+      buyerId: buyer,
+      lines: mugs(2),
+      reason: NEVER_CAME,
+    })
+    const reply = orderMessage((claimed as { value: OrderView }).value, 'USD')
+    expect(reply.returns[0]?.postage ?? 0).toBe(postage)
+    expect(shown().returns[0]?.postage?.amount ?? 0).toBe(postage)
+    expect(await endingOf([pays('seller')])).toMatchObject({ refund: 1_500 + postage })
   })
 
   it('gets its shipping if it was made before the upgrade', async () => {

@@ -11,7 +11,8 @@ import {
   tables,
 } from '../../../db-products/calls.fixture.ts'
 import type { ItemReference } from '../../../db-products/fields.ts'
-import { orderMessage, withOwed } from '../../../db-products/orders/messages.ts'
+import { orderMessage } from '../../../db-products/orders/messages.ts'
+import { asDecided } from '../../../db-products/orders/queries.ts'
 import { orderAt } from '../../../db-products/orders/rows.ts'
 import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { salesOfPurchaseSql } from '../../../db-products/sales/restock.ts'
@@ -52,7 +53,11 @@ export async function sell({
 
 const message = () =>
   orderMessage(
-    { ...withOwed(tables.all(sellerOrders)[0] ?? expect.unreachable()), parts: [] },
+    asDecided({
+      ...(tables.all(sellerOrders)[0] ?? expect.unreachable()),
+      parts: [],
+      group_version: tables.all(groupVersionTable)[0]?.version ?? null,
+    }),
     'USD',
   )
 export const shown = () => orderBody(message(), undefined)

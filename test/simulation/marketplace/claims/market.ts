@@ -16,7 +16,9 @@ import { customersService } from '../../../../db-customers/service.ts'
 import type { ProductsCommand } from '../../../../db-products/calls.ts'
 import { releaseDue } from '../../../../db-products/ledger/releases.ts'
 import { balances, creditNotes } from '../../../../db-products/ledger/tables.ts'
-import { orderMessage, withOwed } from '../../../../db-products/orders/messages.ts'
+import { orderMessage } from '../../../../db-products/orders/messages.ts'
+import { asDecided } from '../../../../db-products/orders/queries.ts'
+import { groupVersionTable } from '../../../../replication/state-machine/state-tables.ts'
 import { sellerOrders } from '../../../../db-products/orders/tables.ts'
 import { productsService } from '../../../../db-products/service.ts'
 import { groupTimeTable } from '../../../../replication/state-machine/state-tables.ts'
@@ -145,7 +147,8 @@ export const totalsOf = ({ products }: Market) => allOf(products.tables.all(bala
 /** The order as the servers get it. Undefined before the sale. */
 export function shownOrder({ products }: Market): Order__Output | undefined {
   const [row] = products.tables.all(sellerOrders)
-  return row && orderMessage({ ...withOwed(row), parts: [] }, currency.currency)
+  const group_version = products.tables.all(groupVersionTable)[0]?.version ?? null
+  return row && orderMessage(asDecided({ ...row, parts: [], group_version }), currency.currency)
 }
 
 export function isSettled({ customers, products }: Market): boolean {
