@@ -91,6 +91,7 @@ const since: Since<ProductsDefinition> = {
   ItemizeYear: () => 29,
   SumYear: () => 29,
   ListMissingFees: () => 29,
+  EndOrder: ({ restock }) => (restock === false ? 31 : 0),
   DecideDispute: ({ borneBy }) => (borneBy === 'other-order' ? 29 : 0),
   NoteDispute: ({ disputeId = '' }) => (isForeignRefund(disputeId) ? 29 : 0),
 }
