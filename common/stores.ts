@@ -118,6 +118,9 @@ export const mustCount = (shelf: ShelfUnits & { readonly countRound: number }, r
 
 export type OrderLine = Units & { readonly name: string }
 
+/** `writtenOff`: so many of these units are cancelled, and leave the stock. */
+export type TillLine = OrderLine & { readonly writtenOff?: number | undefined }
+
 /** What a store delivers is a *part* of an order. Only its first part has the order's number. */
 export type Part = {
   readonly id: number
@@ -134,7 +137,7 @@ export type TillOrder = Part & {
   readonly offer: number
   readonly state: 'offered' | 'accepted'
   readonly purchaseId: string
-  readonly lines: readonly OrderLine[]
+  readonly lines: readonly TillLine[]
   /** Null once it is accepted. */
   readonly answerBy: string | null
   /** As in StoreOrderBody. Its offer does not end. */

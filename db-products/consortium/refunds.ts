@@ -148,7 +148,8 @@ async function refundTradedSale(
   } else {
     const units = placeUnits(order, lines, from)
     if (typeof units === 'string') return refuse('NOT_REFUNDABLE', { message: units })
-    const plan = { ...units, id: named.refundId, fate: fateOf(restock, from), reason: '' }
+    const fate = await fateOf(restock, from, tables)
+    const plan = { ...units, id: named.refundId, fate, reason: '' }
     const decided = await decideRefund(
       order,
       { ...plan, by: 'seller', postage: 0, amount: 0 },

@@ -32,7 +32,8 @@ import { force } from '../stores/access.ts'
 import { askOwner, cancelForBuyer, cancelNow, cancelOrAsk } from './cancel.ts'
 import { askSeller, declineCancellation, declinedProblem } from './cancel-requests.ts'
 import { notePickupChanged, putOrder } from './changes.ts'
-import { sendable, sendUnits, writeOffProblem } from './units.ts'
+import { sendable, sendUnits } from './units.ts'
+import { writeOffProblem } from './write-off.ts'
 
 const shipment = sellersOrder.extend({ lines: wantedLines, ...tracking })
 

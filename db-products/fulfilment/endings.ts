@@ -10,6 +10,7 @@ import { settleOwed } from '../items/stock.ts'
 import { plus } from '../items/units.ts'
 import { withParts } from '../orders/parts.ts'
 import { orderAt } from '../orders/rows.ts'
+import { writeOffsSinceVersion } from '../orders/tables.ts'
 import { force, oneTillSinceVersion, serialNumber } from '../stores/access.ts'
 import { jsonReply } from '../stores/messages.ts'
 import { takeBack, unassigned, unitsOf } from '../stores/orders.ts'
@@ -18,12 +19,15 @@ import { isOpen, isRestored, type StoreOrderRow, storeOrders } from '../stores/t
 import { askStores, dropUnaccepted } from './ask-stores.ts'
 import { cancel, deliver, putDelivered, routeSome } from './parts.ts'
 import { deliverAgain } from './restored.ts'
+import { waitingProblem } from './write-off.ts'
 
 const ending = z.object({
   sellerId: field.accountId,
   id: serialNumber,
   state: z.enum(orderEndings),
   force,
+  /** Without it, cancelled units leave the stock. Old log entries restock them. */
+  restock: z.boolean().optional(),
 })
 
 export const endingCalls = {
@@ -57,7 +61,7 @@ const nameOf = ({ id, order_id }: StoreOrderRow): string =>
   `Order ${orderNumber({ id, orderId: order_id ?? id })}`
 
 async function endOrder(
-  { sellerId, id, state, force: isForced }: z.output<typeof ending>,
+  { sellerId, id, state, force: isForced, restock }: z.output<typeof ending>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<object>> {
@@ -68,16 +72,24 @@ async function endOrder(
   if (state === 'delivered') return await noteDelivery(order, tables, groupTimeMs)
   if (state === 'waiting') return await resume(order, tables, groupTimeMs)
   const needsTill = order.state === 'accepted' && (await isGroupAt(oneTillSinceVersion, tables))
-  if (needsTill && !isForced) return await askTill(order, tables)
+  const isRestocked = restock === true || !(await isGroupAt(writeOffsSinceVersion, tables))
+  if (needsTill && !isForced) return await askTill(order, isRestocked, tables)
+  const isUnplaced = !isRestocked && order.state === 'waiting'
+  const message = isUnplaced ? await waitingProblem(order.lines, tables) : undefined
+  if (message !== undefined) return refuse('ORDER_NOT_FOUND', { message })
   await takeBack(order, tables)
-  tables.put(storeOrders, { ...order, ...(await cancel(order, 'seller', tables)) })
-  await settleOwed(order.lines, tables)
+  tables.put(storeOrders, { ...order, ...(await cancel(order, 'seller', tables, isRestocked)) })
+  if (isRestocked) await settleOwed(order.lines, tables)
   if (needsTill && order.order_id !== null) await dropUnaccepted(order.order_id, tables)
   return succeed({})
 }
 
 /** A sale at a portal has no order that could keep the request. */
-async function askTill(part: StoreOrderRow, tables: TableSession): Promise<Outcome<object>> {
+async function askTill(
+  part: StoreOrderRow,
+  isRestocked: boolean,
+  tables: TableSession,
+): Promise<Outcome<object>> {
   if (part.order_id === null) {
     const message =
       `Store ${part.store_id} has accepted order ${part.id}, and may have handed it over. ` +
@@ -85,7 +97,7 @@ async function askTill(part: StoreOrderRow, tables: TableSession): Promise<Outco
     return refuse('ORDER_NOT_FOUND', { message })
   }
   const placed = await withParts(await orderAt(part.order_id, tables), tables)
-  const wanted = { lines: plus(part.lines), by: 'seller', reason: '', isRestocked: true } as const
+  const wanted = { lines: plus(part.lines), by: 'seller', reason: '', isRestocked } as const
   await askStores(placed, wanted, tables)
   return succeed({ isRequested: true })
 }

@@ -28,6 +28,7 @@ import { cancelUnits } from '../trades/trades.ts'
 import { noteCancellation, notePartMoved, notePickupChanged, putOrder } from './changes.ts'
 import { notePickupMoved } from './pickups.ts'
 import { type Part, partsOf, withinLimit } from './routing.ts'
+import { writeOff } from './write-off.ts'
 
 /** With an `orderId`, all sales are of that order. */
 type Sold = {
@@ -114,15 +115,25 @@ async function send(
 }
 
 /** For a waiting order. Returns what changes in it. */
-export async function cancel(order: StoreOrderRow, why: Setback, tables: TableSession) {
-  await putBackOnSale(order.lines, tables)
+export async function cancel(
+  order: StoreOrderRow,
+  why: Setback,
+  tables: TableSession,
+  isRestocked = true,
+) {
+  if (isRestocked) await putBackOnSale(order.lines, tables)
+  else await writeOff(order, tables)
   if (order.order_id !== null) {
     const lines = unitsBy(order.lines, ({ quantity }) => quantity)
     const said =
       why === 'seller'
         ? { by: why, reason: '' }
         : ({ by: 'marketplace', reason: reasons[why] } as const)
-    await noteCancellation(await orderAt(order.order_id, tables), { ...said, lines }, tables)
+    await noteCancellation(
+      await orderAt(order.order_id, tables),
+      { ...said, lines, isRestocked },
+      tables,
+    )
     return { ...unassigned, state: 'cancelled', setback: why } as const
   }
   const units = order.lines.map((line) => ({ ...line, itemId: itemId(line.category, line.serial) }))

@@ -5,13 +5,13 @@
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Units } from '../items/tables.ts'
-import { atMost, minus, unitsBy } from '../items/units.ts'
+import { minus } from '../items/units.ts'
 import { isUnpaid } from '../orders/at-pickup.ts'
 import { mailAbout } from '../orders/mails.ts'
 import { withParts } from '../orders/parts.ts'
 import { withShipment } from '../orders/rows.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
-import { unitsMessage } from '../orders/units.ts'
+import { perishableAmong, unitsMessage } from '../orders/units.ts'
 import { noteCancellation, notePickupChanged, putOrder } from './changes.ts'
 import { pickupMail } from './pickups.ts'
 import { freeUnits } from './units.ts'
@@ -31,10 +31,7 @@ export async function endUncollected(
   tables: TableSession,
 ): Promise<SellerOrderRow> {
   if (lines.length === 0) return before
-  const perishable = unitsBy(before.lines, ({ exemption, quantity }) =>
-    exemption === 'perishable' ? quantity : 0,
-  )
-  const spoiled = atMost(lines, perishable)
+  const spoiled = perishableAmong(before, lines)
   let order = before
   for (const [units, isRestocked] of [
     [minus(lines, spoiled), true],

@@ -16,8 +16,8 @@ import {
   unassigned,
   unitsOf,
 } from '../stores/orders.ts'
-import { updateShelf } from '../stores/shelves.ts'
 import { type Setback, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
+import { writeOff } from './write-off.ts'
 
 /** The seller can send its own units, and those that no store has accepted if it has them, too. */
 export async function sendable(placed: Placed, tables: TableSession): Promise<Units[]> {
@@ -47,21 +47,6 @@ export async function sendUnits(
  */
 export type Fate = 'restock' | 'write off' | 'restock in stores'
 
-/** A sentence, if nobody knows where some of these open units lie. */
-export async function writeOffProblem(
-  placed: Placed,
-  units: readonly Units[],
-  tables: TableSession,
-): Promise<string | undefined> {
-  const elsewhere = minus(units, plus(looseOf(placed), unitsIn(placed, 'warehouse')))
-  for (const { serial, quantity } of atMost(elsewhere, unitsIn(placed, 'waiting'))) {
-    const item = await itemAt(serial, tables)
-    if (warehouseOf(item) >= quantity) continue
-    return `No store has taken ${item.name} yet. Restock it, and then correct the stock of the store that lacks it.`
-  }
-  return undefined
-}
-
 type Freed = {
   readonly units: readonly Units[]
   readonly why: Setback
@@ -82,27 +67,11 @@ export async function freeUnits(
     ? ({ state: 'delivered', setback: null } as const)
     : ({ state: 'cancelled', setback: why } as const)
   const restocked: Units[] = []
-  for (const { lines, state, store_id } of await endInParts(
-    placed,
-    { units, from },
-    ending,
-    tables,
-  )) {
-    if (fate === 'restock' || (fate === 'restock in stores' && state !== 'warehouse')) {
-      await putBackOnSale(lines, tables)
-      restocked.push(...lines)
-      continue
-    }
-    for (const { serial, quantity } of lines) {
-      if (store_id !== null) {
-        await updateShelf(
-          { store_id, serial },
-          ({ online }) => ({ online: online - quantity }),
-          tables,
-        )
-      }
-      await addToItem(serial, { waiting: -quantity }, tables)
-    }
+  for (const part of await endInParts(placed, { units, from }, ending, tables)) {
+    if (fate === 'restock' || (fate === 'restock in stores' && part.state !== 'warehouse')) {
+      await putBackOnSale(part.lines, tables)
+      restocked.push(...part.lines)
+    } else await writeOff(part, tables)
   }
   await settleOwed(restocked, tables)
   if (fate !== 'restock') return

@@ -6,7 +6,7 @@ import { senderOf } from '../../common/orders/shipping.ts'
 import { isWithdrawable } from '../../common/orders/withdrawal.ts'
 import type { OrderUnits__Output } from '../gen/index.ts'
 import type { Units } from '../items/tables.ts'
-import { countOf, unitsBy } from '../items/units.ts'
+import { atMost, countOf, unitsBy } from '../items/units.ts'
 import type { OrderLine, SellerOrderRow } from './tables.ts'
 
 type Lines = Pick<SellerOrderRow, 'lines'>
@@ -60,3 +60,11 @@ export const senderOfOrder = ({
   seller_id,
 }: Pick<SellerOrderRow, 'origin' | 'seller_id'>): string =>
   origin?.sender ?? senderOf(seller_id ?? 0)
+
+/** Those of these units that cannot be sold again after nobody has collected them. */
+export function perishableAmong({ lines }: Lines, units: readonly Units[]): Units[] {
+  return atMost(
+    units,
+    unitsBy(lines, ({ exemption, quantity }) => (exemption === 'perishable' ? quantity : 0)),
+  )
+}

@@ -13,7 +13,7 @@ import * as field from '../fields.ts'
 import { takenFromStores } from '../fulfilment/ask-stores.ts'
 import { askOwner, cancelOrAsk } from '../fulfilment/cancel.ts'
 import { putOwing } from '../fulfilment/changes.ts'
-import { writeOffProblem } from '../fulfilment/units.ts'
+import { writeOffProblem } from '../fulfilment/write-off.ts'
 import type { DueRefund__Output } from '../gen/index.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost } from '../items/units.ts'
@@ -256,7 +256,7 @@ async function refundSales(
   const isSimple = wanted.lines.length === 1 && !wanted.withPostage
   const by = sellerId === undefined ? 'operator' : 'seller'
   const labels = { id, by, sellerId, reason: isSimple ? '' : reasonOf[by] } as const
-  const fate = fateOf(restock, wanted.from)
+  const fate = await fateOf(restock, wanted.from, tables)
   const decided = await decideRefund(order, { ...labels, ...parts, fate, amount: 0 }, tables)
   return decided.ok ? answer(decided.value) : decided
 }

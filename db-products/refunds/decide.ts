@@ -6,9 +6,11 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { openUnits, orderLimits } from '../../common/orders/orders.ts'
 import type { RefundKind, UnitSource } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { takenFromStores, withoutDecided } from '../fulfilment/ask-stores.ts'
 import { putOwing } from '../fulfilment/changes.ts'
-import { type Fate, freeUnits, writeOffProblem } from '../fulfilment/units.ts'
+import { type Fate, freeUnits } from '../fulfilment/units.ts'
+import { writeOffProblem } from '../fulfilment/write-off.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost, countOf, minus, plus } from '../items/units.ts'
 import { handedBack, isUnpaid } from '../orders/at-pickup.ts'
@@ -27,7 +29,12 @@ import {
 import { type Rules, rulesOf } from '../orders/money/versions.ts'
 import { withParts } from '../orders/parts.ts'
 import { withCancellation } from '../orders/rows.ts'
-import type { LineAmount, Remark, SellerOrderRow } from '../orders/tables.ts'
+import {
+  type LineAmount,
+  type Remark,
+  type SellerOrderRow,
+  writeOffsSinceVersion,
+} from '../orders/tables.ts'
 import { counting, keptOf, openOf } from '../orders/units.ts'
 import { restock, saleAt } from '../sales/restock.ts'
 import { reasons } from '../stores/messages.ts'
@@ -71,10 +78,15 @@ export function placeUnits(
   return from ? `There are no ${units} to refund` : `All ${units} are refunded already`
 }
 
-/** Who does not say which units a refund is for may not know that a store still has them. */
-export function fateOf(restock: boolean, from: UnitSource | undefined): Fate {
+/** Old log entries that do not say which units they mean restock those in stores anyway. */
+export async function fateOf(
+  restock: boolean,
+  from: UnitSource | undefined,
+  tables: TableSession,
+): Promise<Fate> {
   if (restock) return 'restock'
-  return from === undefined ? 'restock in stores' : 'write off'
+  const isOld = from === undefined && !(await isGroupAt(writeOffsSinceVersion, tables))
+  return isOld ? 'restock in stores' : 'write off'
 }
 
 /** Returns the new row. NOT_REFUNDABLE. */

@@ -3,14 +3,20 @@ import { itemId } from '../../common/ids.ts'
 import { isTestMoney } from '../../common/ledger/modes.ts'
 import { unitsIn } from '../../common/money.ts'
 import { openUnits } from '../../common/orders/orders.ts'
-import type { OrderLine, TillOrder, TillShelf, TillUpdate } from '../../common/stores.ts'
+import type { OrderLine, TillLine, TillOrder, TillShelf, TillUpdate } from '../../common/stores.ts'
 import type { Context } from '../declare.ts'
-import type { ItemRow } from '../items/tables.ts'
+import type { ItemRow, Units } from '../items/tables.ts'
 import { atMost, countOf, plus } from '../items/units.ts'
 import { amountAtPickup, isUnpaid } from '../orders/at-pickup.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
+import { perishableAmong } from '../orders/units.ts'
 import { showLine, timeOf } from '../stores/messages.ts'
-import { isRestored, type ShelfRow, type StoreOrderRow } from '../stores/tables.ts'
+import {
+  isRestored,
+  type ShelfRow,
+  type StoreOrderLine,
+  type StoreOrderRow,
+} from '../stores/tables.ts'
 
 export type ShelfWithItem = ShelfRow &
   Pick<ItemRow, 'category' | 'name' | 'price' | 'is_removed' | 'sku'> & { barcode?: string | null }
@@ -49,6 +55,18 @@ function restOf({ id, lines }: Whole, parts: readonly StoreOrderRow[]): OrderLin
     .filter(({ quantity }) => quantity > 0)
 }
 
+/** The units that leave the stock when the till gives them up (fulfilment/ask-stores.ts). */
+function writtenOffIn(whole: Whole): readonly Units[] {
+  const { lines = [], isRestocked, isUncollected } = whole.cancel_request?.decided ?? {}
+  if (isUncollected) return perishableAmong(whole, lines)
+  return isRestocked ? [] : lines
+}
+
+function showWithLoss(line: StoreOrderLine, gone: readonly Units[]): TillLine {
+  const writtenOff = Math.min(line.quantity, countOf(line.serial, gone))
+  return { ...showLine(line), ...(writtenOff > 0 && { writtenOff }) }
+}
+
 function showWhole(
   { state, lines }: StoreOrderRow,
   whole: Whole,
@@ -60,12 +78,14 @@ function showWhole(
   const wanted = plus(isForTill ? buyers : [], decided?.lines ?? [])
   const units = state === 'accepted' ? unitsIn(atMost(lines, wanted)) : 0
   const isDecided = units > 0 && atMost(lines, decided?.lines ?? []).length > 0
+  const gone = isDecided ? writtenOffIn(whole) : []
   const fromSeller = whole.pickup ? restOf(whole, atStore) : []
   return {
     orderId: whole.id,
     delivery: whole.pickup ? 'pickup' : whole.address_id ? 'shipping' : 'none',
     ...(units > 0 && { cancelRequest: units < unitsIn(lines) ? 'some' : 'all' }),
     ...(isDecided && { cancelledBy: decided?.by }),
+    ...(gone.length > 0 && { lines: lines.map((line) => showWithLoss(line, gone)) }),
     ...(fromSeller.length > 0 && { fromSeller }),
   }
 }

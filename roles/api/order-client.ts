@@ -11,9 +11,10 @@ import { typedCalls } from './typed-calls.ts'
 
 export type OrderQuery = QueryOf<typeof operations.listOrders>
 
-/** Without `lines`: all that has not left. Only a seller can give `force`. */
+/** Without `lines`: all that has not left. Only a seller can give `force` and `restock`. */
 export type CancellationRequest = BodyOf<typeof operations.cancelOrder> & {
   readonly force?: boolean
+  readonly restock?: boolean
 }
 
 /** Reads page after page, until the receipt has all its credit notes. */

@@ -81,7 +81,7 @@ export const cancellation = z.strictObject({
   reason: optionalFormText(orderLimits.reason, 'I have ordered the wrong size.'),
 })
 
-const flag = z.boolean({ error: 'must be true or false' })
+export const flag = z.boolean({ error: 'must be true or false' })
 
 export const force = flag.exactOptional().meta({
   description:
@@ -90,7 +90,11 @@ export const force = flag.exactOptional().meta({
 })
 
 export const sellersCancellation = cancellation.extend({
-  restock: flag.default(true).meta({ description: 'False: the units are not for sale again.' }),
+  restock: flag.exactOptional().meta({
+    description:
+      'True: the units go back on sale. False: you do not have them, so they leave the stock. ' +
+      'Without it, they go back on sale only if the buyer has asked to cancel them all.',
+  }),
   force,
 })
 
@@ -99,7 +103,9 @@ export const unitSource = z
   .optional()
   .meta({ description: 'Which units are meant. Without it: shipped ones first, then open ones.' })
 
-const restock = flag.default(false).meta({ description: 'Put the refunded units back on sale.' })
+const restock = flag
+  .default(false)
+  .meta({ description: 'Put the refunded units back on sale. Otherwise they leave the stock.' })
 
 /** `money`: the shape of an amount. */
 export function refundOfOrder<Money extends z.ZodType>(money: Money) {

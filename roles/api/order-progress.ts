@@ -24,6 +24,13 @@ export function unitsBy(
 export const openOf = (order: OrderBody, taken?: OrderUnits): OrderUnits =>
   unitsBy(order, ({ open }) => open, taken)
 
+/** Its buyer has asked to cancel all of these units, so nothing says that they are missing. */
+export function isAskedByBuyer({ cancellation }: OrderBody, units: OrderUnits): boolean {
+  if (cancellation?.state !== 'requested' || cancellation.by !== 'buyer') return false
+  const asked = cancellation.lines ?? []
+  return units.every(({ itemId, quantity }) => quantity <= countOf(itemId, asked))
+}
+
 /** By stores. */
 export const acceptedOf = ({ parts }: OrderBody): OrderUnits =>
   parts.flatMap(({ state, lines }) => (state === 'accepted' ? lines : []))
@@ -215,3 +222,12 @@ export const cancelsByRequest = (order: OrderBody): boolean =>
   order.pickup?.cancelsByRequest === true &&
   hasOpenWithoutRight(order) &&
   (order.readyAt !== undefined || acceptedOf(order).length > 0)
+
+/** Whether the refund of these units of a sale or a purchase cancels some that are in stock here. */
+export function takesOpenUnits(order: OrderBody, units: OrderUnits, from = ''): boolean {
+  if (order.soldBy || from === 'shipped') return false
+  return order.lines.some(({ itemId, open, shipped, returned }) => {
+    const takenFirst = from === 'open' ? 0 : shipped - returned
+    return open > 0 && countOf(itemId, units) > takenFirst
+  })
+}

@@ -231,7 +231,11 @@ export const tillAnswer = z.object({
           offer,
           state: z.enum(['offered', 'accepted']),
           purchaseId,
-          lines: z.array(orderLine),
+          lines: z.array(
+            orderLine.extend({
+              writtenOff: count('So many of them leave the stock after `give-up`.').optional(),
+            }),
+          ),
           answerBy: time.nullable(),
           isRestored,
           delivery: order.shape.delivery

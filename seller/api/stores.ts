@@ -40,9 +40,14 @@ export function storeMethods(api: ApiClient) {
     async endOrder(
       id: number,
       state: OrderEnding,
-      { force, ...options }: WriteOptions & { readonly force?: boolean } = {},
+      {
+        force,
+        restock,
+        ...options
+      }: WriteOptions & { readonly force?: boolean; readonly restock?: boolean | undefined } = {},
     ): Promise<{ readonly isRequested: boolean }> {
-      const input = { params: { id }, body: { state, ...(force && { force }) }, ...options }
+      const body = { state, ...(force && { force }), ...(restock !== undefined && { restock }) }
+      const input = { params: { id }, body, ...options }
       return { isRequested: (await request('PATCH /v1/store-orders/{id}', input)).status === 202 }
     },
     listStores: async (): Promise<readonly StoreBody[]> => (await call('GET /v1/stores')).items,

@@ -25,6 +25,7 @@ import {
   refundSummary,
   sayWhereOutcomeIs,
 } from '../../roles/cli/orders/refund-outcome.ts'
+import { addRestockFlags, askRestock } from '../../roles/cli/orders/restock.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { SellerClient } from '../api.ts'
 
@@ -47,9 +48,8 @@ export function addRefund(orders: Command, run: WithOrders<SellerClient>): void 
       'refund units of an order, shipping, or an amount; an item may be named by its SKU',
     )
   for (const option of refundOptions()) command.addOption(option)
+  addRestockFlags(command.option('--postage <amount>', 'so much of the shipping'))
   command
-    .option('--postage <amount>', 'so much of the shipping')
-    .option('--restock', 'put the units back on sale')
     .option('--reason <text>', 'why; the buyer sees it')
     .action((id: number, flags: RefundFlags) =>
       run(async (context) => {
@@ -57,7 +57,10 @@ export function addRefund(orders: Command, run: WithOrders<SellerClient>): void 
           throw new UsageError('Say what to refund: --amount, --postage, --shipped or --open.')
         }
         const before = await context.client.getOrder(id)
-        const request = refundRequest(before, flags, (text) => moneyIn(text, before, context))
+        const restock = await askRestock(context, flags.restock, () => flags.open !== undefined)
+        const request = refundRequest(before, { ...flags, restock }, (text) =>
+          moneyIn(text, before, context),
+        )
         const change = context.client.refundOrder(id, request)
         await changeOrder(context, { id, change }, (after) =>
           refundSummary({ before, after }, context.currencyDecimals),

@@ -1,11 +1,13 @@
 /** The commands that show sales and the seller's rating, and refund units of a sale. */
 import type { Command } from 'commander'
-import { hasBothKinds } from '../../roles/api/order-progress.ts'
+import { hasBothKinds, takesOpenUnits } from '../../roles/api/order-progress.ts'
+import type { OrderBody } from '../../roles/api/orders.ts'
 import { followRefund, refundText } from '../../roles/api/refunds.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
 import { ifInDoubt } from '../../roles/cli/failures.ts'
 import { nameColumn, ratingText } from '../../roles/cli/items.ts'
 import { limitOption } from '../../roles/cli/lists.ts'
+import { addRestockFlags, askRestock } from '../../roles/cli/orders/restock.ts'
 import { askUnitSource, unitSourceOption } from '../../roles/cli/orders/unit-source.ts'
 import {
   moneyColumn,
@@ -51,9 +53,11 @@ export function addSalesCommands(program: Command, context: () => Context): void
     })
 }
 
-async function isAmbiguous(
+/** `test` gets the order of a sale, and the sale's item. False if it has no order. */
+async function holdsForOrder(
   client: SellerClient,
-  { sale, quantity }: { readonly sale: number; readonly quantity: number },
+  sale: number,
+  test: (order: OrderBody, itemId: string) => boolean,
 ): Promise<boolean> {
   let page = await client.listSales({ limit: 100 })
   while (page.next !== null && Number(page.items.at(-1)?.id) > sale)
@@ -61,22 +65,29 @@ async function isAmbiguous(
   const found = page.items.find(({ id }) => id === String(sale))
   if (found === undefined || !/^[\w/-]+$/.test(found.purchaseId)) return false
   const { items } = await client.listOrders({ purchaseId: found.purchaseId })
-  return items.some((order) => hasBothKinds(order, found.itemId, quantity))
+  return items.some((order) => test(order, found.itemId))
 }
 
 export function addRefundCommand(program: Command, context: () => Context): void {
-  program
+  const command: Command = program
     .command('refund')
     .argument('<sale>', 'the number that "sales" shows', wholeNumber(1))
     .argument('<units>', 'how many of its units', wholeNumber(1))
     .description('give the buyer back what was paid for units of a sale')
     .addOption(unitSourceOption())
-    .option('--restock', 'put the units back on sale')
+  addRestockFlags(command)
+  command
     .addHelpText('after', examples('refund 17 1', 'refund 17 2 --restock'))
-    .action(async (sale: number, quantity: number, { restock = false, from: given }) => {
+    .action(async (sale: number, quantity: number, { restock: said, from: given }) => {
       const { client, json } = context()
-      const from =
-        given ?? (await askUnitSource({ json }, () => isAmbiguous(client, { sale, quantity })))
+      const isAmbiguous = () =>
+        holdsForOrder(client, sale, (order, itemId) => hasBothKinds(order, itemId, quantity))
+      const from = given ?? (await askUnitSource({ json }, isAmbiguous))
+      const cancelsUnits = () =>
+        holdsForOrder(client, sale, (order, itemId) =>
+          takesOpenUnits(order, [{ itemId, quantity }], from),
+        )
+      const restock = (await askRestock({ json }, said, cancelsUnits)) ?? false
       const opened = await client
         .refund(String(sale), { quantity, restock, from })
         .catch((error) => {

@@ -6,6 +6,7 @@ import { oneLine } from '../../platform/terminal/style.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { forceOption } from '../../roles/cli/orders/refund-flags.ts'
 import { tillIsAsked } from '../../roles/cli/orders/refund-outcome.ts'
+import { addRestockFlags, askRestock, restockText } from '../../roles/cli/orders/restock.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
 import type { SellerClient } from '../api.ts'
@@ -29,7 +30,7 @@ const endings: Readonly<Record<string, Ending>> = {
   cancel: {
     state: 'cancelled',
     description: 'cancel an order that is not delivered yet, and refund its buyer',
-    done: 'is cancelled. Its units are for sale again.',
+    done: 'is cancelled.',
   },
 }
 
@@ -39,11 +40,11 @@ const PARTS_READ = 1_000
 export function addEndings(stores: Command, context: () => CliContext<SellerClient>): void {
   for (const [name, { state, description, done }] of Object.entries(endings)) {
     const command = stores.command(name)
-    if (state === 'cancelled') command.addOption(forceOption())
+    if (state === 'cancelled') addRestockFlags(command.addOption(forceOption()))
     command
       .argument('<order>', 'as in "stores orders"; for "12 (part 15)", give 15', wholeNumber(1))
       .description(description)
-      .action(async (id: number, { force = false }) => {
+      .action(async (id: number, { force = false, restock: given }) => {
         const { client } = context()
         const first = await client.listStoreOrders({ show: 'open', limit: 100 })
         const { items: open } = await withNextPages(
@@ -58,11 +59,13 @@ export function addEndings(stores: Command, context: () => CliContext<SellerClie
           orderId === undefined
             ? `Order ${id}`
             : `Order ${orderNumber(part)}: the part with ${oneLine(linesText(part))}`
+        const restock = await askRestock(context(), given, () => state === 'cancelled')
         try {
-          const { isRequested } = await client.endOrder(id, state, { force })
+          const { isRequested } = await client.endOrder(id, state, { force, restock })
           const outcome = isRequested ? `waits. ${tillIsAsked}` : done
           const result = { id, orderId, ...(isRequested && { isRequested }) }
           printResult(context(), result, `${subject} ${outcome}`)
+          if (state === 'cancelled' && !context().json) say(restockText(restock))
         } finally {
           for (const other of context().json ? [] : others) {
             say(`Order ${orderNumber(other)} is still open: ${oneLine(linesText(other))}.`)

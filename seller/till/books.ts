@@ -80,7 +80,7 @@ type Facts = Pick<TillUpdate, 'name' | 'epoch' | 'position' | 'lastReport' | 'co
  * Journals of version 2 have no `atMs`, no `answered` and no `forgotten`. Those of version 3 have
  * no codes, voids, returns, notes and notices. Those of version 4 have no order numbers, and those
  * of version 5 no identity and nothing that is paid at pickup. Those of version 6 mark no test
- * order.
+ * order, and those of version 7 no units that are written off.
  */
 export type Entry =
   | { readonly type: 'report'; readonly report: Booked }

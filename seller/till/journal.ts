@@ -6,7 +6,7 @@
  * The prompt, the page and single commands may use it at the same time. Each first reads what the
  * others have appended. A line that a power cut has torn is skipped: nobody got a receipt for it.
  *
- * A line `{"type":"version","version":7}` gives the version of all that follow. Without one: 1.
+ * A line `{"type":"version","version":8}` gives the version of all that follow. Without one: 1.
  */
 import {
   closeSync,
@@ -34,7 +34,7 @@ import { withLock } from './lock.ts'
 import type { Disk } from './till.ts'
 
 /** Of the file and of its entries (books.ts). */
-export const journalVersion = 7
+export const journalVersion = 8
 
 type Line = Entry | { readonly type: 'version'; readonly version: number }
 const versionLine: Line = { type: 'version', version: journalVersion }

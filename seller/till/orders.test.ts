@@ -171,7 +171,7 @@ describe('the cashier', () => {
   it('who has accepted too late is told to put the units back', () => {
     const till = tillWith(offered)
     till.answer('accept', offered)
-    answerWith(till)
+    answerWith(till, { shelves: [{ ...lamp, online: lamp.online + 3 }] })
     expect(told()).toEqual([expect.stringContaining('passed on. Do not hand over, but put back')])
   })
 

@@ -13,7 +13,7 @@ import {
 } from '../../common/stores.ts'
 import { asSent, type Booked, type Draft, type LearnedOrders } from './booked.ts'
 import type { Books, Connection, Entry, Identity } from './books.ts'
-import type { FloorOrder } from './floor.ts'
+import { Floor, type FloorOrder } from './floor.ts'
 import { lossesOf, type Notice, noticeAbout, withNotices } from './notices.ts'
 import { noOrder, requireAccepted, requireKey } from './order-refusals.ts'
 import { returnOf } from './returns.ts'
@@ -200,7 +200,8 @@ export class Till {
       const atMs = Math.round(this.#nowMs())
       const { orders = facts.orders, epoch = facts.epoch } = answer.news ?? {}
       const isRestored = isOutOfStep || epoch !== facts.epoch
-      const lost = noting(lossesOf(books.floor.orders.values(), { orders, isRestored }), books)
+      const shelves = shelvesAfter(answer, books)
+      const lost = noting(lossesOf(books.floor, { orders, shelves, isRestored }), books)
       // In this order, because a power cut may leave only the first entries.
       return [...lost, ...unsure, ...forgotten, ...start, { type: 'answer', answer, atMs }]
     })
@@ -271,6 +272,15 @@ const recalledIn = ({ floor }: Books): TillShelf[] =>
 
 const requestedIn = ({ floor }: Books): FloorOrder[] =>
   [...floor.orders.values()].filter(({ cancelRequest }) => cancelRequest !== undefined)
+
+/** The shelves of an answer, as the floor will have them. */
+function shelvesAfter({ taken, news }: TillAnswer, { pending }: Books): Floor['shelves'] {
+  if (news === null) return new Map()
+  const numbers = new Set(taken)
+  const shelves = new Map(news.shelves.map((shelf) => [shelf.itemId, shelf]))
+  const untaken = pending.filter(({ number }) => !numbers.has(number))
+  return new Floor(shelves, news.orders, untaken).shelves
+}
 
 function noting(added: readonly Notice[], { facts }: Books): Entry[] {
   if (added.length === 0) return []

@@ -1,14 +1,15 @@
 /** The dialog in which a seller refunds units of a sale. */
 import { useRef, useState } from 'preact/hooks'
 import type { UnitSource } from '../../common/orders/refunds.ts'
-import { hasBothKinds } from '../../roles/api/order-progress.ts'
+import { hasBothKinds, takesOpenUnits } from '../../roles/api/order-progress.ts'
 import type { SaleBody } from '../../seller/api.ts'
 import { newKey } from '../kit/client-runtime.ts'
-import { Button, Choice, Dialog, Field, Form, Notice } from '../kit/components.tsx'
+import { Button, Dialog, Field, Form, Notice } from '../kit/components.tsx'
 import { useAction, useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
 import { EarlierRefunds } from '../kit/refunds/fields.tsx'
 import { reportSaleRefund } from '../kit/refunds/outcome.ts'
+import { useRestock } from '../kit/refunds/restock.tsx'
 import { FollowingPostage, SourceChoice } from '../kit/refunds/sale-fields.tsx'
 import { previewOfSales } from '../kit/refunds/sale-preview.ts'
 import { isolated, isUndecided, problemText } from '../kit/words.ts'
@@ -17,11 +18,6 @@ import { updates, seller, session } from './seller.ts'
 
 type Props = { readonly sale: SaleBody; readonly onClose: () => void }
 
-const fates = [
-  ['restock', 'Restock them'],
-  ['gone', 'Do not restock them'],
-] as const
-
 function reloadSales(): void {
   updates.sales.value += 1
 }
@@ -29,7 +25,6 @@ function reloadSales(): void {
 export function RefundDialog({ sale, onClose }: Props) {
   const left = sale.quantity - sale.refunded
   const [units, setUnits] = useState(String(left))
-  const [fate, setFate] = useState('restock')
   const quantity = Number(units)
   const isValid = Number.isInteger(quantity) && quantity >= 1 && quantity <= left
   const { purchaseId, itemId } = sale
@@ -57,11 +52,16 @@ export function RefundDialog({ sale, onClose }: Props) {
   const { isBusy, error, run } = useAction((error) => {
     if (!isUndecided(error)) idempotencyKey.current = newKey()
   })
+  const isFixed = isBusy || isUndecided(error)
+  // A sale without an order does not say whether its units have left.
+  const cancels = !order || takesOpenUnits(order, [{ itemId, quantity }], mustAsk ? from : '')
+  const { restock, field } = useRestock(cancels ? 'open' : 'shipped', isFixed)
+  const canSend = isReady && restock !== undefined
   const send = () =>
     run(async () => {
       const request = {
         quantity,
-        restock: fate === 'restock',
+        restock: restock === true,
         ...(mustAsk && { from: from as UnitSource }),
       }
       const write = { idempotencyKey: idempotencyKey.current }
@@ -72,10 +72,9 @@ export function RefundDialog({ sale, onClose }: Props) {
       reloadSales()
       onClose()
     })
-  const isFixed = isBusy || isUndecided(error)
   return (
     <Dialog title={`Refund ${isolated(sale.name)}`} onClose={onClose}>
-      <Form onSubmit={() => isReady && send()}>
+      <Form onSubmit={() => canSend && send()}>
         <Field
           label="Quantity"
           inputMode="numeric"
@@ -86,17 +85,12 @@ export function RefundDialog({ sale, onClose }: Props) {
           onInput={(event) => setUnits(event.currentTarget.value)}
         />
         {mustAsk && <SourceChoice from={from} onChange={(chosen) => isFixed || setFrom(chosen)} />}
-        <Choice
-          label="The items"
-          value={fate}
-          options={fates}
-          onChange={(chosen) => isFixed || setFate(chosen)}
-        />
+        {(orders.value ?? orders.error) !== undefined && field}
         <small class="muted">Items that have not shipped are cancelled in their order.</small>
         {isReady && <EarlierRefunds amount={price - goods} />}
         <FollowingPostage amount={postage} />
         {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
-        <Button type="submit" look="primary" isBusy={isBusy} isOff={!isReady}>
+        <Button type="submit" look="primary" isBusy={isBusy} isOff={!canSend}>
           Refund {isReady && moneyText({ amount: goods + postage })}
         </Button>
       </Form>

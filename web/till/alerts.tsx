@@ -7,7 +7,7 @@ import { useEffect } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import { orderNumber } from '../../common/stores.ts'
 import { unknownCode } from '../../seller/till/codes.ts'
-import { isToPutBack, noticeText } from '../../seller/till/notices.ts'
+import { isUrgent, noticeText, toPutBackIn, urgentText } from '../../seller/till/notices.ts'
 import { isNew, type ShownOrder, type TillView } from '../../seller/till/view.ts'
 import { Button, Notice } from '../kit/components.tsx'
 import { useAction } from '../kit/loading.tsx'
@@ -28,16 +28,16 @@ function offersText([first, ...others]: readonly ShownOrder[]): string {
 /** One at a time, the urgent ones first, so that the banner leaves room to sell. */
 function NextNotice({ notices }: Pick<TillView['status'], 'notices'>) {
   const { isBusy, run } = useAction(toastTrouble)
-  const notice = notices.find(isToPutBack) ?? notices[0]
+  const notice = notices.find(isUrgent) ?? notices[0]
   if (notice === undefined) return null
   const dismiss = () => run(() => act('/v1/dismissals', { ids: [notice.id] }))
   const button = (
     <Button isOff={isBusy} onClick={dismiss}>
-      {isToPutBack(notice) ? 'It is put back' : 'OK'}
+      {toPutBackIn(notice).length > 0 ? 'It is put back' : 'OK'}
     </Button>
   )
   return (
-    <Notice key={notice.id} tone={isToPutBack(notice) ? 'bad' : 'plain'} action={button}>
+    <Notice key={notice.id} tone={isUrgent(notice) ? 'bad' : 'plain'} action={button}>
       {noticeText(notice, isolated)} {notices.length > 1 && <b>(1 of {notices.length})</b>}
     </Notice>
   )
@@ -106,9 +106,8 @@ function useChime(keys: readonly string[]): void {
 /** It stands in the header, and so outlasts a change of the page. */
 export function SoundSwitch() {
   const offers = view.value?.orders.filter(isNew) ?? []
-  const notices = view.value?.status.notices.filter(isToPutBack) ?? []
-  const toPutBack = notices.length > 0 ? `${notices.length} to put back` : ''
-  useTitleAlert(offers.length > 0 ? counted(offers.length, 'new order') : toPutBack)
+  const notices = view.value?.status.notices.filter(isUrgent) ?? []
+  useTitleAlert(offers.length > 0 ? counted(offers.length, 'new order') : urgentText(notices))
   useChime([...offers.map(({ offer }) => `${offer}`), ...notices.map(({ id }) => id)])
   return (
     <Button

@@ -117,7 +117,8 @@ function cancel(
   desk: Desk,
   lines?: OrderUnits,
 ) {
-  return change('cancel an order', order, (key) => by.cancelOrder(order.id, { lines }, key), desk)
+  const body = { lines, ...(by === desk.seller && { restock: true }) }
+  return change('cancel an order', order, (key) => by.cancelOrder(order.id, body, key), desk)
 }
 
 const shipAll: Move = (order, _, desk) => ship(order, desk)

@@ -9,6 +9,7 @@ import {
   type RefundFlags,
   refundOptions,
 } from '../../../roles/cli/orders/refund-flags.ts'
+import { addRestockFlags } from '../../../roles/cli/orders/restock.ts'
 import { unitSourceOption } from '../../../roles/cli/orders/unit-source.ts'
 import { wholeNumber } from '../../../roles/cli/program.ts'
 import { addOfficeCommand, collect, type OfficeFlags, runConnected } from '../flags.ts'
@@ -57,7 +58,8 @@ export function addRefundCommand(program: Command): void {
         '7 or nord/3; may be repeated',
       collect(String),
     )
-    .option('--restock', 'put the units back on sale')
+  addRestockFlags(command)
+  command
     .option('--again', 'do not ask if an operator has made the same refund within a day')
     .optionsGroup('For an order:')
   for (const option of refundOptions()) command.addOption(option)
@@ -106,7 +108,7 @@ function refundOrder(command: Command, id: number, flags: Flags): Promise<void> 
 
 function refundPurchase(command: Command, id: string, flags: Flags): Promise<void> {
   refuseMisfits(command, notForPurchases, `is for an order, and ${id} is not an order's number`)
-  const { line: lines, from, postage: postageOf, restock = false, note, again } = flags
+  const { line: lines, from, postage: postageOf, restock, note, again } = flags
   if (from && !lines) command.error('error: --from needs --line.')
   const wanted = { lines, from, postageOf, restock, note, again }
   return runConnected(flags, async (to) => (await refunds()).refundPurchase(to, id, wanted))

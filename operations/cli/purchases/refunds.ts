@@ -14,7 +14,9 @@ import { getOrder } from '../../../office/work/orders.ts'
 import * as refunds from '../../../office/work/refunds.ts'
 import { followRefund, refundText } from '../../../roles/api/refunds.ts'
 import { printResult, say } from '../../../roles/cli/output.ts'
-import { hasBothKinds } from '../../../roles/api/order-progress.ts'
+import { hasBothKinds, takesOpenUnits } from '../../../roles/api/order-progress.ts'
+import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
+import { askRestock } from '../../../roles/cli/orders/restock.ts'
 import { askUnitSource } from '../../../roles/cli/orders/unit-source.ts'
 import type { RefundBody } from '../../../roles/api/bodies.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
@@ -34,7 +36,12 @@ export async function refundOrder(
   if (soldBy && flags.restock) {
     throw new UsageError(`Order ${id} is sold by ${soldBy}, so --restock cannot reach its items.`)
   }
-  const request = refundRequest(before, flags, (text) => typedMoney(text, connection).amount)
+  const restock = await askRestock(connection, flags.restock, () => !soldBy && !!flags.open)
+  const request = refundRequest(
+    before,
+    { ...flags, restock },
+    (text) => typedMoney(text, connection).amount,
+  )
   const after = await askIfRepeated(connection, flags.again, (again) =>
     decisions.refundOrder(connection.call(), id, { ...request, again }),
   )
@@ -58,7 +65,19 @@ export async function refundPurchase(
       given.lines?.some((line) => hasBothKinds(order, line.itemId, line.quantity)),
     )
   }
-  const wanted = { ...given, from: given.from ?? (await askUnitSource(connection, isAmbiguous)) }
+  const from = given.from ?? (await askUnitSource(connection, isAmbiguous))
+  const cancelsUnits = async (): Promise<boolean> => {
+    // The refund itself reports a purchase that is unknown, or finds it among the lost ones.
+    const purchase = await getPurchase(connection.call(), purchaseId).catch(() => undefined)
+    const unitsIn = ({ lines }: OrderBody): OrderUnits =>
+      given.lines ?? (given.postageOf ? [] : lines)
+    return purchase?.orders.some((order) => takesOpenUnits(order, unitsIn(order), from)) ?? false
+  }
+  const wanted = {
+    ...given,
+    from,
+    restock: await askRestock(connection, given.restock, cancelsUnits),
+  }
   const opened = await askIfRepeated(connection, given.again, (again) =>
     refunds.refund(connection.call(), purchaseId, { ...wanted, again }),
   ).catch((refusal) => refundIfLost(connection, { purchaseId, wanted }, refusal))

@@ -67,8 +67,8 @@ export function cancelOrder({ isBuyer }: Role) {
     tag: 'Orders',
     summary: 'Cancel units that have not left',
     description:
-      'They are for sale again at once, and their refund follows within seconds. It includes ' +
-      'what the shipping cost falls without them.',
+      `${isBuyer ? 'They are for sale again at once' : '`restock` says whether they are for sale again'}. ` +
+      'Their refund follows within seconds. It includes what the shipping cost falls without them.',
     session: true,
     idempotent: true,
     params: orderParams,

@@ -6,7 +6,13 @@ import { wrap } from '../../../platform/terminal/fit.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import type { MarketplaceClient } from '../../api/marketplace-client.ts'
 import type { OrderQuery, orderMethods } from '../../api/order-client.ts'
-import { awaitsTill, isUnpaid, openOf, type OrderReturn } from '../../api/order-progress.ts'
+import {
+  awaitsTill,
+  isAskedByBuyer,
+  isUnpaid,
+  openOf,
+  type OrderReturn,
+} from '../../api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../api/orders.ts'
 import { asTyped, type CliContext } from '../context.ts'
 import { ifInDoubt } from '../failures.ts'
@@ -17,6 +23,7 @@ import type { SeenIds } from '../seen-ids.ts'
 import { describeReceipt } from './receipt.ts'
 import { forceOption } from './refund-flags.ts'
 import { sayWhereOutcomeIs, tillIsAsked } from './refund-outcome.ts'
+import { addRestockFlags, askRestock, restockText } from './restock.ts'
 import { describeOrder, stateText, unitsText } from './show.ts'
 import { namedUnits, unitsOf, unitsOperand } from './units.ts'
 
@@ -240,26 +247,30 @@ export function addCancel(orders: Command, run: WithOrders, role: 'seller' | 'bu
         : `the seller hands the money back, and records that with: orders handed-back ${id}`
     return `${what} cancelled, and ${money}.${stillOpenText(order)}`
   }
-  const command = orders
+  const command: Command = orders
     .command('cancel')
     .argument(...orderOperand)
     .addArgument(unitsOperand(role, 'all that has not left'))
-    .description('cancel units that have not left; they are refunded, and for sale again')
+    .description('cancel units that have not left; they are refunded')
     .option('--reason <text>', `why; the ${role === 'buyer' ? 'seller' : 'buyer'} sees it`)
   if (role === 'seller') {
-    command.option('--no-restock', 'do not put the units back on sale').addOption(forceOption())
+    addRestockFlags(command.addOption(forceOption()))
   }
-  command.action((id: number, units: OrderUnits, { reason, restock, force }) =>
+  command.action((id: number, units: OrderUnits, { reason, restock: given, force }) =>
     run(async (context) => {
-      const lines =
-        role === 'seller' ? unitsOf(await context.client.getOrder(id), units) : namedUnits(units)
+      const before = role === 'seller' ? await context.client.getOrder(id) : undefined
+      const lines = before ? unitsOf(before, units) : namedUnits(units)
+      const isGranted = before && isAskedByBuyer(before, lines ?? openOf(before))
+      const said = given ?? (isGranted || undefined)
+      const restock = before && (await askRestock(context, said, () => before.state === 'open'))
       const change = context.client.cancelOrder(id, {
         lines,
         reason,
-        ...(restock === false && { restock }),
+        ...(restock !== undefined && { restock }),
         ...(force && { force }),
       })
       const order = await changeOrder(context, { id, change }, summary)
+      if (before && !context.json) say(restockText(restock))
       if (!isRequest(order) && !order.atPickup) sayWhereOutcomeIs(context, showCommand(context, id))
     }),
   )

@@ -13,7 +13,7 @@ export type RefundFlags = {
   readonly open?: OrderUnits
   readonly amount?: readonly TypedAmount[]
   readonly postage?: string | undefined
-  readonly restock?: boolean
+  readonly restock?: boolean | undefined
   readonly reason?: string
   readonly force?: boolean
 }

@@ -4,7 +4,7 @@ import { orderEndings } from '../../../common/stores.ts'
 import { defineOperation } from '../../../platform/http/operation.ts'
 import { page } from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { force } from '../../../roles/api/order-fields.ts'
+import { flag, force } from '../../../roles/api/order-fields.ts'
 import * as bodies from '../store-bodies.ts'
 
 const write = { tag: 'Stores', session: true, idempotent: true } as const
@@ -79,11 +79,14 @@ export const endOrder = defineOperation({
   summary: 'Cancel an open order, or say that you have delivered it from your warehouse',
   description:
     'It concerns only this part of its order. ' +
-    'The buyer of a cancelled order is refunded, and its units are for sale again. An order ' +
+    'The buyer of a cancelled order is refunded. An order ' +
     'that `isRestored` can be `delivered` wherever it is, and `waiting` lets it go on as usual.',
   params: z.strictObject({ id: field.orderId }),
   body: z.strictObject({
     state: z.enum(orderEndings, { error: 'must be delivered, cancelled or waiting' }),
+    restock: flag.exactOptional().meta({
+      description: 'True: cancelled units go back on sale. Otherwise they leave the stock.',
+    }),
     force,
   }),
   replies: {

@@ -11,7 +11,7 @@ const aboutReports = `Send the key of the store as \`Authorization: Bearer …\`
 - Send the oldest reports that are not taken yet, and repeat them until they are. Each counts once.
 - Keep them afterwards. If \`lastReport\` falls, the marketplace was restored: send those after it again.
 - A \`void\` or a \`return\` names its \`receipt\`, and takes back no more than is left on it.
-- If an order has a \`cancelRequest\` and has not left, report \`give-up\` and have its units put back. What the buyer still wants is offered again. A \`hand-over\` declines the request.
+- If an order has a \`cancelRequest\` and has not left, report \`give-up\` and have its units put back, except those that are \`writtenOff\`. What the buyer still wants is offered again. A \`hand-over\` declines the request.
 - Also report \`give-up\` if a sale or a count has taken an order's units, \`give-back\` for units that the seller has recalled, and \`start\` after losing the disk.
 - If an order has \`toPay\`, take that from the buyer, and report it as \`paid\` with the \`hand-over\`. Its other parts are then paid, too.
 - If an order has \`isTest\`, tell the cashier. It has no \`toPay\`, and no goods are to leave for it.

@@ -7,7 +7,7 @@ import { oneLine, styled } from '../../../platform/terminal/style.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { CliEnvironment } from '../../../roles/cli/run.ts'
 import type { OpenTill } from '../connect.ts'
-import { isToPutBack } from '../notices.ts'
+import { isUrgent, urgentText } from '../notices.ts'
 import { withoutKey } from '../order-refusals.ts'
 import { countReason, lostSales, type Status, statusOf } from '../view.ts'
 
@@ -108,12 +108,12 @@ export function promptText({
   warnings,
 }: Status) {
   const troubles = [...new Set(warnings.map(({ code }) => code.split('-')[0]))].join(' and ')
-  const toPutBack = notices.filter(isToPutBack).length
+  const urgent = notices.filter(isUrgent).length
   const parts = [
     `${styled('stderr', 'bold', `till ${storeId}`)} ${name}`,
     styled('stderr', isOnline ? 'green' : 'red', text),
     ...(offers > 0 ? [styled('stderr', 'bold', counted(offers, 'offer'))] : []),
-    ...(toPutBack > 0 ? [styled('stderr', 'red', `${toPutBack} to put back`)] : []),
+    ...(urgent > 0 ? [styled('stderr', 'red', urgentText(notices))] : []),
     ...(itemsToCount > 0 ? [`${itemsToCount} to count`] : []),
     ...(troubles === '' ? [] : [styled('stderr', 'red', `check the ${troubles}`)]),
   ]

@@ -12,7 +12,7 @@ import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult, printTable, say, shownTime } from '../../../roles/cli/output.ts'
 import { wholeNumber } from '../../../roles/cli/program.ts'
 import type { FloorOrder } from '../floor.ts'
-import { isToPutBack, noticeText } from '../notices.ts'
+import { isUrgent, noticeText } from '../notices.ts'
 import type { OrderAction } from '../till.ts'
 import {
   destinationOf,
@@ -71,7 +71,7 @@ export function addOrders(program: Command, context: () => Context): void {
   }
   program
     .command('dismiss')
-    .description('say that the units of cancelled orders are put back')
+    .description('say that you have seen to the units of cancelled orders')
     .action(() => {
       const { till } = context().open()
       const { notices } = till.books.facts
@@ -169,7 +169,7 @@ export function newAlerts(context: Context, said: Set<string>): string[] {
       `New ${order.isTest ? 'test ' : ''}order ${orderNumber(order)}: ${linesText(order)}. ` +
       `Refuse it, or: ${context.typed(`accept ${order.id}`)}`,
   )
-  const when = notices.some(isToPutBack) ? 'When that is done' : 'To hear no more of it'
+  const when = notices.some(isUrgent) ? 'When that is done' : 'To hear no more of it'
   return [
     ...notices.map((notice) => noticeText(notice, oneLine)),
     ...(notices.length > 0 ? [`${when}: ${context.typed('dismiss')}`] : []),

@@ -33,7 +33,8 @@ export function orderRules(market: () => Market): void {
 
   it('the postage falls with each unit that is cancelled, once [J10, R3, K1]', async () => {
     const { shop, shopper, path, repaid } = await placed(market())
-    const one = () => shop.send(`POST ${path}/cancellation`, shop.units(1), 'one')
+    const one = () =>
+      shop.send(`POST ${path}/cancellation`, { ...shop.units(1), restock: true }, 'one')
     const [first, repeat] = await Promise.all([one(), one()])
     expect(first.body).toMatchObject({ state: 'open', lines: [{ open: 2, cancelled: 1 }] })
     expect([repeat.body, await shop.forSale()]).toEqual([first.body, 8])

@@ -97,7 +97,9 @@ export function deliveryTests(town: () => Town): void {
     writeFileSync(file, password)
     const asSeller = (words: string) => command(town().cluster, 'seller', ...words.split(' '))
     await asSeller(`login ${sellerName} --password-file ${file}`)
-    expect((await asSeller(`orders cancel ${handed.id}`)).stdout).toContain('when its till agrees')
+    expect((await asSeller(`orders cancel ${handed.id} --restock`)).stdout).toContain(
+      'when its till agrees',
+    )
     const refund = `${kept.id} --open ${itemId}=1 --restock`.split(' ')
     expect((await command(town().cluster, 'refund', ...refund)).stdout).toContain('its till agrees')
     expect((await buyer.getOrder(kept.id)).cancellation).toMatchObject({ by: 'marketplace' })

@@ -92,7 +92,9 @@ export function orderTests(town: () => Town): void {
     await seller.refund(sale?.id ?? '', { quantity: 1, restock: true })
     await refundOf(purchase)
     expect(await placesOf(purchase)).toEqual([`delivered ${a.id}`, `offered ${b.id}`])
-    await seller.endOrder((await seller.listStoreOrders()).items[0]?.id ?? 0, 'cancelled')
+    await seller.endOrder((await seller.listStoreOrders()).items[0]?.id ?? 0, 'cancelled', {
+      restock: true,
+    })
     const reasons = async () => (await buyer.getPurchase(purchase)).refunds.map((one) => one.reason)
     await eventually(async () =>
       expect(await reasons()).toEqual([undefined, 'The seller has cancelled this order.']),
@@ -135,7 +137,10 @@ export function orderTests(town: () => Town): void {
     const purchase = await buy(1)
     await answer(store, 'accept')
     store.till.switchNetwork({ isOn: false })
-    await seller.cancelOrder((await seller.listOrders()).items[0]?.id ?? 0, { force: true })
+    await seller.cancelOrder((await seller.listOrders()).items[0]?.id ?? 0, {
+      force: true,
+      restock: true,
+    })
     await refundOf(purchase)
     await answer(store, 'hand-over')
     store.till.switchNetwork({ isOn: true })

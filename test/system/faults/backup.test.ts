@@ -150,7 +150,7 @@ async function cancelRestoredOrder(cluster: TestCluster, token: string | undefin
   const { items } = await seller.listOrders()
   expect(items).toMatchObject([{ state: 'open', isRestored: true, address, postage: usd(500) }])
   expect((await seller.shipping()).zones).toEqual(zones)
-  await seller.cancelOrder(items[0]?.id ?? 0)
+  await seller.cancelOrder(items[0]?.id ?? 0, { restock: true })
   await until(() => cluster.agora(['status']).stdout.includes('1 being refunded'), 'it is shown')
 }
 

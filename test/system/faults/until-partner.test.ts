@@ -109,9 +109,9 @@ describe('./agora restore --until in a consortium', { ...needs(linux), timeout: 
     time = await stored()
 
     const oneCup = [{ itemId: ofCups.lines[0]?.itemId ?? '', quantity: 1 }]
-    await nord.seller.cancelOrder(ofCups.id, { lines: oneCup })
+    await nord.seller.cancelOrder(ofCups.id, { lines: oneCup, restock: true })
     await eventually(() => expect(repaid()).toBe(700))
-    await nord.seller.cancelOrder(ofBowls.id)
+    await nord.seller.cancelOrder(ofBowls.id, { restock: true })
     await eventually(() => expect(repaid()).toBe(2_200))
     mixed = await buy(sud, { Plate: 1, Spoon: 1 })
     vase = await buy(nord, { Vase: 1 })

@@ -68,6 +68,7 @@ describe('in a browser', needs(browser), () => {
     await desk.getByLabel('Quantity', { exact: true }).fill('4')
     await see(desk, 'Enter a number from 1 to 3.')
     await desk.getByLabel('Quantity', { exact: true }).fill('2')
+    await press(desk, 'Back on sale')
     await look(desk, 'desk-refund')
     await press(desk, 'Refund $50.00')
     await see(desk, '2 refunded')

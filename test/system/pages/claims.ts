@@ -232,6 +232,7 @@ export function claimTests(visit: () => Visit, mailbox: () => Mailbox): void {
     expect(await isOff(desk, /^Refund$/)).toBe(true)
     await press(desk, 'Not shipped')
     await see(desk, '$4.00 for shipping goes back, too.')
+    await press(desk, 'Back on sale')
     await look(desk, 'desk-refund-which')
     await confirm(desk, 'Refund $24.00')
     await hasRefunded(2_400)
@@ -244,7 +245,7 @@ export function claimTests(visit: () => Visit, mailbox: () => Mailbox): void {
     await see(desk, /USPS.*9400 2000/)
 
     await press(desk, 'Cancel')
-    await desk.getByLabel('Restock items').uncheck()
+    await press(desk, 'Out of stock')
     await look(desk, 'desk-cancel')
     await confirm(desk, 'Cancel and refund $24.00')
     await hasRefunded(4_800)

@@ -118,7 +118,7 @@ export function deskOrderTests(visit: () => Visit): void {
     await look(page, 'desk-slip')
   })
 
-  it('forty orders are shipped with their tracking numbers in four actions [J19]', async () => {
+  it('forty orders are shipped with their tracking numbers in five actions [J19]', async () => {
     const { cluster, windows } = visit()
     const username = newUsername()
     const seller = await newSeller(cluster.report, username)
@@ -142,6 +142,8 @@ export function deskOrderTests(visit: () => Visit): void {
 
     const download = page.waitForEvent('download')
     await press(page, 'Download orders')
+    await look(page, 'desk-orders-download')
+    await press(page, 'For a label program')
     const text = await readFile(await (await download).path(), 'utf8')
     const buffer = Buffer.from(text.replace(/^(\d+),,/gm, '$1,DHL,00340434161094$1'))
     await press(page, 'Upload tracking')
@@ -232,6 +234,9 @@ export function deskOrderTests(visit: () => Visit): void {
     await page.getByLabel(/Quantity of .Smock/).fill('2')
     await see(page, 'The buyer gets $55.00 back, including $7.00 for shipping.')
     await page.getByLabel('Reason').fill('Moths.')
+    expect(await page.getByRole('button', { name: /^Cancel and refund/ }).isDisabled()).toBe(true)
+    await look(page, 'desk-cancel-question')
+    await press(page, 'Back on sale')
     await press(page, 'Cancel and refund $55.00')
     await rowOf(page, unwanted).waitFor({ state: 'detached' })
     expect(await buyer.getOrder(unwanted)).toMatchObject({
@@ -297,6 +302,18 @@ export function deskOrderTests(visit: () => Visit): void {
     ])
     expect(zones[1]?.countries).toHaveLength(28)
     expect(pickup).toMatchObject([{ storeId, where: 'Pier 3' }])
+
+    await page.getByLabel('Pickup only').check()
+    await press(page, /^Save$/)
+    await see(page, 'Delete 2 shipping zones?')
+    await look(page, 'desk-shipping-delete')
+    await press(page, 'Do not save')
+    expect((await seller.shipping()).zones).toEqual(zones)
+    await press(page, /^Save$/)
+    await press(page, 'Delete and save')
+    await see(page, 'You offer pickup only.')
+    expect((await seller.shipping()).zones).toEqual([])
+    await seller.setShipping({ zones, pickup: [{ storeId, where: 'Pier 3' }] })
 
     await buyer.addToCart(smock, 1)
     await buyer.setDelivery({ pickup: [storeId] })

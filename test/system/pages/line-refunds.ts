@@ -56,6 +56,7 @@ export function lineRefundTests(visit: () => Visit): void {
     await press(desk, 'Cancel')
     await see(desk, '$0.80 of the price is already refunded')
     await look(desk, 'lines-desk-cancel')
+    await press(desk, 'Back on sale')
     await confirm(desk, 'Cancel and refund $7.20')
     await hasRefunded(1_920)
     await follow(desk, 'Sales')

@@ -50,6 +50,7 @@ export function orderTests(visit: () => Visit): void {
     await logIn(desk, names[1])
     await press(desk, 'Cancel')
     await desk.getByLabel('Reason').fill('It <i>broke</i>.')
+    await press(desk, 'Out of stock')
     await press(desk, 'Cancel and refund $25.00')
 
     await seeLater(page, /\$25.00 went back to your card, for 1 × .Blue Vase. and shipping/)

@@ -256,6 +256,7 @@ export function storePageTests(town: () => Town): void {
     await press(desk, 'Cancel')
     await see(desk, /A store has accepted 2 × .Desk Lamp/)
     till.switchNetwork({ isOn: false })
+    await press(desk, 'Back on sale')
     await press(desk, 'Cancel and refund $89.80')
     await see(desk, /You have asked to cancel 2 × .Desk Lamp/)
     await look(desk, 'desk-cancel-requested')
@@ -263,6 +264,7 @@ export function storePageTests(town: () => Town): void {
     await desk.getByLabel('The till will not come back').check()
     await see(desk, 'both the items and the refund')
     await look(desk, 'desk-cancel-forced')
+    await press(desk, 'Back on sale')
     await press(desk, 'Cancel and refund $89.80')
     await see(desk, 'You have cancelled a part')
 

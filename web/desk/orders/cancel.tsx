@@ -1,5 +1,4 @@
 /** The dialog in which a seller cancels open units. It says what the buyer gets back. */
-import { useState } from 'preact/hooks'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import {
   capped,
@@ -8,13 +7,14 @@ import {
   refundForUnits,
   worthOf,
 } from '../../../roles/api/order-money.ts'
-import { isUnpaid, openOf } from '../../../roles/api/order-progress.ts'
-import { Button, Check, Field, Form, Notice } from '../../kit/components.tsx'
+import { isAskedByBuyer, isUnpaid, openOf } from '../../../roles/api/order-progress.ts'
+import { Button, Field, Form, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { seller } from '../seller.ts'
 import { UnitFields, useChosenUnits } from '../../kit/chosen-units.tsx'
 import { useAtStores } from '../../kit/refunds/at-stores.tsx'
 import { EarlierRefunds } from '../../kit/refunds/fields.tsx'
+import { useRestock } from '../../kit/refunds/restock.tsx'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
 
 export function CancelDialog(props: DecisionProps) {
@@ -23,13 +23,14 @@ export function CancelDialog(props: DecisionProps) {
   const most = openOf(order)
   const chosen = useChosenUnits(order, { usual: order.cancellation?.lines ?? most, most })
   const lines = chosen.units
-  const [restock, setRestock] = useState(true)
+  const { restock, field } = useRestock(isAskedByBuyer(order, lines) ? 'asked' : 'open', isFixed)
+  const isReady = lines.length > 0 && restock !== undefined
   const postage = postageFreedBy(order, lines)
   const goods = refundForUnits(order, { open: lines })
   const amount = capped(order, goods + postage)
   const total = moneyText({ amount })
   const atStores = useAtStores(order, lines, isFixed)
-  const choices = { ...(!restock && { restock }), ...atStores.force }
+  const choices = { restock: restock === true, ...atStores.force }
   const cancel = (reason: string) =>
     decision.send(
       (options) => seller.cancelOrder(order.id, { lines, reason, ...choices }, options),
@@ -38,7 +39,7 @@ export function CancelDialog(props: DecisionProps) {
   const title = `Cancel order ${order.id}?`
   return (
     <DecisionDialog title={title} decision={decision} isPossible={most.length > 0}>
-      <Form onSubmit={(text) => lines.length > 0 && cancel(text('reason'))}>
+      <Form onSubmit={(text) => isReady && cancel(text('reason'))}>
         <UnitFields legend="To cancel" chosen={chosen} isFixed={isFixed} />
         <Field
           label="Reason"
@@ -49,11 +50,7 @@ export function CancelDialog(props: DecisionProps) {
           readOnly={isFixed}
           hint="Optional. The buyer sees it."
         />
-        <Check
-          label="Restock items"
-          isOn={restock}
-          onChange={(isOn) => isFixed || setRestock(isOn)}
-        />
+        {field}
         {atStores.fields}
         {order.isRestored && (
           <Notice tone="warning">
@@ -61,22 +58,16 @@ export function CancelDialog(props: DecisionProps) {
           </Notice>
         )}
         <EarlierRefunds amount={worthOf(order, lines) - goods} />
-        {isUnpaid(order) && (
-          <p>
-            The buyer has not paid yet, so there is nothing to refund. The items are{' '}
-            {restock ? '' : 'not '}for sale again.
-          </p>
-        )}
+        {isUnpaid(order) && <p>The buyer has not paid yet, so there is nothing to refund.</p>}
         {lines.length > 0 && !isUnpaid(order) && (
           <p>
             The buyer gets <strong>{total}</strong> back{order.atPickup && ' from you'}
             {postage > 0 && `, including ${moneyText({ amount: postage })} for shipping`}.{' '}
-            {postage === 0 && postageLeftOf(order) > 0 && 'The shipping cost is not refunded. '}
-            The items are {restock ? '' : 'not '}for sale again.
+            {postage === 0 && postageLeftOf(order) > 0 && 'The shipping cost is not refunded.'}
           </p>
         )}
         <DecisionProblem decision={decision} />
-        <Button type="submit" look="danger" isBusy={isBusy} isOff={lines.length === 0}>
+        <Button type="submit" look="danger" isBusy={isBusy} isOff={!isReady}>
           {order.atPickup ? 'Cancel items' : <>Cancel and refund {lines.length > 0 && total}</>}
         </Button>
       </Form>

@@ -15,6 +15,7 @@ import { whereIs } from '../../../seller/api/store-words.ts'
 import { Badge, Button, Choice, Dialog, Notice, type Tone } from '../../kit/components.tsx'
 import { toastProblem } from '../../kit/frame.tsx'
 import { useAction } from '../../kit/loading.tsx'
+import { useRestock } from '../../kit/refunds/restock.tsx'
 import { isolated, listed, timeText } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
 import { LiveList } from './live-list.tsx'
@@ -43,14 +44,13 @@ type Props = {
 export function Orders({ stores, round, onChange }: Props) {
   const { run } = useAction(toastProblem)
   const [cancelling, setCancelling] = useState<StoreOrderBody>()
-  const end = (id: number, state: OrderEnding, force = false) =>
+  const end = (id: number, state: OrderEnding, how?: Cancelling) =>
     run(async () => {
       await session
-        .require(() => seller.endOrder(id, state, { force }))
+        .require(() => seller.endOrder(id, state, how))
         .finally(() => setCancelling(undefined))
       onChange()
     })
-  const isAccepted = cancelling?.state === 'accepted'
   const [show, setShow] = useState<'all' | 'open'>('all')
   const nameOf = (id: number): string => isolated(stores.find((one) => one.id === id)?.name ?? '')
   return (
@@ -65,18 +65,11 @@ export function Orders({ stores, round, onChange }: Props) {
         />
       </div>
       {cancelling && (
-        <Dialog title={`Cancel order ${cancelling.id}?`} onClose={() => setCancelling(undefined)}>
-          <p>Its buyer is refunded, and its items are for sale again.</p>
-          {isAccepted && (
-            <Notice tone="warning">
-              A store has accepted it, and may have handed it over. It is safer if its cashier
-              declines it.
-            </Notice>
-          )}
-          <Button look="danger" onClick={() => end(cancelling.id, 'cancelled', isAccepted)}>
-            Cancel and refund
-          </Button>
-        </Dialog>
+        <CancelDialog
+          order={cancelling}
+          onCancel={(how) => end(cancelling.id, 'cancelled', how)}
+          onClose={() => setCancelling(undefined)}
+        />
       )}
       <LiveList<StoreOrderBody>
         version={`${round} ${show}`}
@@ -111,6 +104,38 @@ export function Orders({ stores, round, onChange }: Props) {
         )}
       </LiveList>
     </section>
+  )
+}
+
+type Cancelling = { readonly force: boolean; readonly restock: boolean | undefined }
+
+type CancelProps = {
+  readonly order: StoreOrderBody
+  readonly onCancel: (how: Cancelling) => void
+  readonly onClose: () => void
+}
+
+function CancelDialog({ order, onCancel, onClose }: CancelProps) {
+  const { restock, field } = useRestock('open')
+  const force = order.state === 'accepted'
+  return (
+    <Dialog title={`Cancel order ${order.id}?`} onClose={onClose}>
+      <p>Its buyer is refunded.</p>
+      {field}
+      {force && (
+        <Notice tone="warning">
+          A store has accepted it, and may have handed it over. It is safer if its cashier declines
+          it.
+        </Notice>
+      )}
+      <Button
+        look="danger"
+        isOff={restock === undefined}
+        onClick={() => onCancel({ force, restock })}
+      >
+        Cancel and refund
+      </Button>
+    </Dialog>
   )
 }
 

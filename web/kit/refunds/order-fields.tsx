@@ -10,14 +10,15 @@ import {
   takenFromLine,
   worthOf,
 } from '../../../roles/api/order-money.ts'
-import { keptOf, openOf } from '../../../roles/api/order-progress.ts'
+import { isAskedByBuyer, keptOf, openOf } from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 import { UnitFields, useChosenUnits } from '../chosen-units.tsx'
-import { Check, Select } from '../components.tsx'
+import { Select } from '../components.tsx'
 import { moneyText } from '../market.ts'
 import { abridged } from '../words.ts'
 import { useAtStores } from './at-stores.tsx'
 import { EarlierRefunds, type Fields, HandBack, isShared, TypedField, useTyped } from './fields.tsx'
+import { type RefundedUnits, useRestock } from './restock.tsx'
 
 type OrderRefund = {
   readonly shipped?: OrderUnits[number][]
@@ -38,15 +39,24 @@ function purposesOf({ lines }: OrderBody): (readonly [value: string, text: strin
   ]
 }
 
+/** The items of a partner are in its stock, so it decides about them. */
+function kindOf(
+  order: OrderBody,
+  { shipped, open }: Readonly<Record<'shipped' | 'open', OrderUnits>>,
+): RefundedUnits {
+  if (order.soldBy || shipped.length + open.length === 0) return 'none'
+  if (open.length === 0) return 'shipped'
+  return shipped.length === 0 && isAskedByBuyer(order, open) ? 'asked' : 'open'
+}
+
 export function useOrderRefund(order: OrderBody, isFixed: boolean): Fields<OrderRefund> {
   const shipped = useChosenUnits(order, { usual: [], most: keptOf(order) })
   const open = useChosenUnits(order, { usual: [], most: openOf(order) })
-  const [restock, setRestock] = useState(false)
   const [purpose, setPurpose] = useState('')
   const atStores = useAtStores(order, open.units, isFixed)
   const postage = useTyped(postageLeftOf(order))
   const units = { shipped: shipped.units, open: open.units }
-  const hasUnits = shipped.units.length + open.units.length > 0
+  const { restock, field } = useRestock(kindOf(order, units), isFixed)
   const freed = order.isRestored || order.soldBy ? 0 : postageFreedBy(order, open.units)
   const goods = refundForUnits(order, units)
   const line = order.lines.find(({ itemId }) => itemId === purpose)
@@ -76,7 +86,7 @@ export function useOrderRefund(order: OrderBody, isFixed: boolean): Fields<Order
       {atStores.fields}
       <EarlierRefunds amount={worthOf(order, [...shipped.units, ...open.units]) - goods} />
       <HandBack order={order} />
-      {hasUnits && <Check label="Restock items" isOn={restock} onChange={setRestock} />}
+      {field}
       {postage.most > 0 && (
         <TypedField
           label="Shipping"
@@ -92,9 +102,9 @@ export function useOrderRefund(order: OrderBody, isFixed: boolean): Fields<Order
       )}
     </fieldset>
   )
-  const isChosen = isRight && Object.keys(chosen).length > 0
+  const isChosen = isRight && Object.keys(chosen).length > 0 && restock !== undefined
   return {
-    chosen: isChosen ? { ...chosen, restock: hasUnits && restock, total } : undefined,
+    chosen: isChosen ? { ...chosen, restock, total } : undefined,
     fields,
   }
 }

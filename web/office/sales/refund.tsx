@@ -5,10 +5,11 @@ import { sumOf } from '../../../common/ledger/shares.ts'
 import type { UnitSource } from '../../../common/orders/refunds.ts'
 import type { ManagedOrderBody, ManagedPurchaseBody } from '../../../office/api/bodies.ts'
 import type { RefundRequest } from '../../../office/api/requests.ts'
-import { hasBothKinds } from '../../../roles/api/order-progress.ts'
-import { Check, Choice } from '../../kit/components.tsx'
+import { hasBothKinds, takesOpenUnits } from '../../../roles/api/order-progress.ts'
+import { Choice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { EarlierRefunds } from '../../kit/refunds/fields.tsx'
+import { useRestock } from '../../kit/refunds/restock.tsx'
 import { FollowingPostage, SourceChoice } from '../../kit/refunds/sale-fields.tsx'
 import { isolated } from '../../kit/words.ts'
 import { office } from '../office.ts'
@@ -56,7 +57,6 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
   const { earlier, send } = useOnce<Planned>(`refund ${purchase.id}`)
   const [extent, setExtent] = useState('all')
   const [part, setPart] = useState<Chosen>({ units: {}, postageOf: [] })
-  const [restock, setRestock] = useState(false)
   const chosen = extent === 'all' ? allOf(purchase) : part
   const [from, setFrom] = useState('')
   const mustAsk =
@@ -65,6 +65,10 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
     ) ?? false
   const plan = planOf(purchase, chosen, mustAsk ? from : '')
   const { amount = 0, deducted = 0, following = [] } = plan ?? {}
+  const lines = plan?.request.lines ?? []
+  const cancels = purchase.orders.some((order) => takesOpenUnits(order, lines, mustAsk ? from : ''))
+  const { restock, field } = useRestock(cancels ? 'open' : lines.length > 0 ? 'shipped' : 'none')
+  const isAnswered = restock !== undefined && !(mustAsk && from === '')
   const repeat = useAgain(plan?.request)
   const choose = (changed: Chosen): void => {
     setPart(changed)
@@ -90,9 +94,7 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
     <ActionDialog
       title="Refund this purchase"
       verb={earlier ? 'Try again' : `Refund ${plan ? moneyText({ amount }) : ''}`}
-      isOff={
-        earlier === undefined && (plan === undefined || repeat.isOpen || (mustAsk && from === ''))
-      }
+      isOff={earlier === undefined && (plan === undefined || repeat.isOpen || !isAnswered)}
       takesNote={earlier === undefined}
       {...{ work, onClose }}
     >
@@ -107,7 +109,7 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
             <Postage {...{ purchase, chosen, choose }} />
             <EarlierRefunds amount={deducted} />
             <FollowingPostage amount={sumOf(following.map(({ postage }) => postage))} />
-            <Check label="Restock items" isOn={restock} onChange={setRestock} />
+            {field}
             <small class="muted">
               The money goes back to the buyer’s card
               {purchase.cardLast4 && ` ending in ${purchase.cardLast4}`}, and nobody can undo that.

@@ -124,7 +124,7 @@ export class Street {
   }
 
   endOrder(id: number, state: OrderEnding): Promise<unknown> {
-    return this.must({ type: 'endOrder', sellerId, id, state })
+    return this.must({ type: 'endOrder', sellerId, id, state, restock: true })
   }
 
   /** The till calls until it has nothing more to report. */

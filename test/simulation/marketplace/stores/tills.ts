@@ -170,6 +170,7 @@ export class ModelStore {
           sellerId: 1,
           id: units + 1,
           state: 'cancelled',
+          restock: true,
         })
       else if (what === 'back up') this.#backup = [...this.#disk.entries]
       else if (what === 'restore' || what === 'lose the disk') this.#replaceDisk(what)

@@ -1,0 +1,85 @@
+/** Takes cancelled units out of the stock, because whoever has cancelled them says that they are gone. */
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import { addToItem, warehouseOf } from '../items/stock.ts'
+import { itemAt, type Units } from '../items/tables.ts'
+import { atMost, minus, plus } from '../items/units.ts'
+import { looseOf, type Placed, unitsIn } from '../orders/parts.ts'
+import { writeOffsSinceVersion } from '../orders/tables.ts'
+import { putBackOnSale } from '../stores/orders.ts'
+import { NOTIFIED_AT_ONCE, shelvesOf, updateShelf } from '../stores/shelves.ts'
+import type { StoreOrderLine, StoreOrderRow } from '../stores/tables.ts'
+
+/** A sentence, if these open units cannot be written off. */
+export async function writeOffProblem(
+  placed: Placed,
+  units: readonly Units[],
+  tables: TableSession,
+): Promise<string | undefined> {
+  const elsewhere = minus(units, plus(looseOf(placed), unitsIn(placed, 'warehouse')))
+  return await waitingProblem(atMost(elsewhere, unitsIn(placed, 'waiting')), tables)
+}
+
+/** The same for units that wait for a store. */
+export async function waitingProblem(
+  waiting: readonly Units[],
+  tables: TableSession,
+): Promise<string | undefined> {
+  let shelfCount = 0
+  for (const { serial, quantity } of waiting) {
+    const item = await itemAt(serial, tables)
+    if (warehouseOf(item) >= quantity) continue
+    if (!(await isGroupAt(writeOffsSinceVersion, tables))) {
+      return `No store has taken ${item.name} yet. Restock it, and then correct the stock of the store that lacks it.`
+    }
+    shelfCount += Math.min(quantity, item.stores?.ids.length ?? 0)
+  }
+  if (shelfCount <= NOTIFIED_AT_ONCE) return undefined
+  return 'These units are spread over too many stores. Cancel fewer items at once.'
+}
+
+/** `part`: as it was before its lines were taken back. They now count as waiting. */
+export async function writeOff(
+  { lines, state, store_id }: Pick<StoreOrderRow, 'lines' | 'state' | 'store_id'>,
+  tables: TableSession,
+): Promise<void> {
+  const isUnplaced = state === 'waiting' && (await isGroupAt(writeOffsSinceVersion, tables))
+  for (const line of lines) {
+    if (isUnplaced) await writeOffUnplaced(line, tables)
+    else await takeOut(line, store_id, tables)
+  }
+}
+
+/** Without a store, they leave the warehouse. */
+async function takeOut(
+  { serial, quantity }: Units,
+  store_id: number | null,
+  tables: TableSession,
+): Promise<void> {
+  if (store_id !== null) {
+    await updateShelf({ store_id, serial }, ({ online }) => ({ online: online - quantity }), tables)
+  }
+  await addToItem(serial, { waiting: -quantity }, tables)
+}
+
+/**
+ * No store has taken these units, so the books do not say where they should have been. Those that
+ * the item is short of are known to be missing already. The others leave the warehouse, and then the
+ * fullest shelves. If that was the wrong shelf, the sum is right, and a count corrects the shelves.
+ */
+async function writeOffUnplaced(line: StoreOrderLine, tables: TableSession): Promise<void> {
+  const { serial } = line
+  const item = await itemAt(serial, tables)
+  const known = Math.min(line.quantity, item.stores?.short ?? 0)
+  // That only ends the shortage, and leaves nothing for sale.
+  if (known > 0) await putBackOnSale([{ ...line, quantity: known }], tables)
+  let left = line.quantity - known
+  const warehouse = { store_id: null, online: warehouseOf(item) }
+  const shelves = left > warehouse.online ? await shelvesOf(item, tables) : []
+  const places = [warehouse, ...shelves.toSorted((a, b) => b.online - a.online)]
+  for (const { store_id, online } of places) {
+    const quantity = Math.min(left, online)
+    if (quantity > 0) await takeOut({ serial, quantity }, store_id, tables)
+    left -= quantity
+  }
+}
