@@ -61,7 +61,7 @@ export function importedStockTests(cluster: () => TestCluster): void {
     const order = await sell(3)
     await undo()
     expect(await stock()).toMatchObject({ quantity: 0, owed: 2 })
-    await seller.cancelOrder(order)
+    await seller.cancelOrder(order, { restock: true })
     expect(await stock()).toMatchObject({ quantity: 1, owed: 0 })
   })
 

@@ -116,7 +116,7 @@ export class Shop {
 
   /** The first part of an order has the order's id. */
   async cancelPart(id: number): Promise<void> {
-    await this.must({ type: 'endOrder', sellerId, id, state: 'cancelled' })
+    await this.must({ type: 'endOrder', sellerId, id, state: 'cancelled', restock: true })
   }
 
   /** The seller refunds shipped units, and puts them on sale again. */
