@@ -57,6 +57,11 @@ async function lifeOfOrder(scene: Scene, sender: Run, itemId: string): Promise<v
   const id = firstOf(await buyer('orders list', '--purchase', purchase.id)).id
   const one = `${itemId}=1`
   await sender('orders slip', id)
+  if (sender === scene.seller) {
+    await sender('orders download', scene.file('orders.csv'), '--plain')
+    const tracked = scene.file('tracked.csv', `Order,Tracking number\n${id},00340434161094\n`)
+    await sender('orders upload', tracked, '--dry-run')
+  }
   await sender('orders ship', id, `${itemId}=2`, '--carrier', 'USPS', '--tracking', '9400')
   await buyer('orders return', id, one, ...reason)
   await sender('orders decline-return', id, '--answer', 'It is used.')
@@ -66,7 +71,7 @@ async function lifeOfOrder(scene: Scene, sender: Run, itemId: string): Promise<v
   await sender('orders refund-return', id, '--restock', '--answer', 'Sorry.')
   await untilRefunded(scene, id)
   for (const role of [scene.seller, buyer]) await role('orders')
-  await sender('orders cancel', id, ...reason)
+  await sender('orders cancel', id, '--restock', ...reason)
   await shell.until(
     () => buyer('purchase', purchase.id),
     ({ lines, refunds }) =>
