@@ -70,7 +70,7 @@ export function orderTests(town: () => Town): void {
     const store = await open({ online: 3 })
     const purchase = await buy(3)
     const saleId = (await seller.listSales()).items[0]?.id ?? ''
-    await seller.refund(saleId, { quantity: 2 })
+    await seller.refund(saleId, { quantity: 2, restock: true })
     await answer(store, 'accept')
     await expect(seller.refund(saleId, { quantity: 1 })).rejects.toMatchObject({
       code: 'NOT_REFUNDABLE',
