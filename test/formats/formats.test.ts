@@ -36,6 +36,7 @@ const shapes: Readonly<Record<string, string>> = {
   'till 5': '1c2d7f62ab8832ff',
   'till 6': '1bcaf56a66a55445',
   'till 7': 'de9bd2be8a49e987',
+  'till 8': 'c380cce51017d3a7',
   'logins 2': '96ec8b5a6c27af01',
   'directory 2': '3ec16b486e865036',
 }
