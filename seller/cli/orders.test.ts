@@ -1,5 +1,8 @@
 /** What the seller's commands for orders and shipping send and say. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { type Answers, commandLine, order, usd } from '../../roles/testing/command-line.ts'
 import { runCli } from '../cli.ts'
 
@@ -55,6 +58,32 @@ describe('orders', () => {
     expect(said).toMatch(/You have asked to cancel 1 × Mug\. .* with --force\./)
     await run('orders cancel 12 --force')
     expect(sent.at(-1)?.body).toEqual({ force: true })
+  })
+
+  it.each([
+    ['--restock', null, true, 'go back on sale.'],
+    ['--no-restock', null, false, 'leave the stock.'],
+    ['', null, undefined, 'leave the stock, because --restock was not given.'],
+    ['', { state: 'requested', by: 'buyer', lines: oneMug }, true, 'go back on sale.'],
+  ])('cancel %s says what becomes of the units', async (flag, cancellation, restock, text) => {
+    const { run, sent } = await seller({
+      'GET /v1/orders/12': { ...order, cancellation },
+      'POST /v1/orders/12/cancellation': order,
+    })
+    expect((await run(`orders cancel 12 2-1=1 ${flag}`)).said).toContain(`The units ${text}`)
+    expect(sent.at(-1)?.body).toEqual({ lines: oneMug, restock })
+  })
+
+  it('upload names the rows that are refused', async () => {
+    const file = join(temporaryFolder(), 'labels.csv')
+    const results = [{ orderId: 12, outcome: 'refused', detail: 'It was cancelled.', warnings: [] }]
+    const { run, sent } = await seller({
+      'POST /v1/shipments/file': { results, next: null },
+    })
+    writeFileSync(file, 'Order')
+    const { code, said } = await run(`orders upload ${file}`)
+    expect(sent.at(-1)?.body).toEqual({ base64: btoa('Order') })
+    expect([code, said]).toEqual([5, expect.stringContaining('12: refused. It was cancelled.')])
   })
 
   it('follows the pages up to the limit', async () => {
@@ -163,6 +192,11 @@ describe('shipping', () => {
     const { run, sent } = await withTerms(before)
     await run(`shipping ${words}`)
     expect(sent.at(-1)?.body).toEqual({ localZones: [], pickup: [], ...after })
+  })
+
+  it('reset prints the zones that it deletes', async () => {
+    const { said } = await (await withTerms(america)).run('shipping reset')
+    expect(said).toMatch(/These zones are deleted:.*US CA +5\.00/s)
   })
 
   const town = { country: 'US', postcodes: ['80302', '804*'], first: usd(200), further: usd(0) }

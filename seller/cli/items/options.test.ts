@@ -9,6 +9,7 @@ it.each([
   [['Size=S, M', 'Colour=Red,Blue'], 'S / Red|S / Blue|M / Red|M / Blue'],
   [['Size=S,S,', 'size=M'], 'S|M'],
   [['Size=9\\,5,10'], '9,5|10'],
+  [['Size=0,5 l, 1,5 l'], '0,5 l|1,5 l'],
 ])('%j', (flags, expected) => {
   expect(variantsOf(...flags).map(optionsText)).toEqual(expected.split('|'))
 })

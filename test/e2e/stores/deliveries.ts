@@ -97,6 +97,9 @@ export function deliveryTests(town: () => Town): void {
     writeFileSync(file, password)
     const asSeller = (words: string) => command(town().cluster, 'seller', ...words.split(' '))
     await asSeller(`login ${sellerName} --password-file ${file}`)
+    const labels = join(store.folder, 'labels.csv')
+    await asSeller(`orders download ${labels} --plain`)
+    expect(readFileSync(labels, 'utf8')).toMatch(/^Order,Carrier,/)
     expect((await asSeller(`orders cancel ${handed.id} --restock`)).stdout).toContain(
       'when its till agrees',
     )

@@ -28,9 +28,10 @@ export function ownShopTests(visit: () => Visit): void {
     await desk.getByLabel('Public email').fill('quince')
     await press(desk, 'Save')
     await see(desk, 'address without a name')
-    await desk.getByLabel('Public email').fill('hello@quince.example')
+    await desk.getByLabel('Public email').fill('hello@müller.example')
     await press(desk, 'Save')
     await see(desk, 'Your shop is saved.')
+    expect(await desk.getByLabel('Public email').inputValue()).toBe('hello@müller.example')
     await desk.locator('.holder', { hasText: 'Quince & <b>Co</b>' }).waitFor({ state: 'attached' })
     await look(desk, 'desk-shop')
 
@@ -38,7 +39,7 @@ export function ownShopTests(visit: () => Visit): void {
     expect(shop).toEqual({
       name: 'Quince & <b>Co</b>',
       logo: expect.stringMatching(/^\/logos\//),
-      email: 'hello@quince.example',
+      email: 'hello@xn--mller-kva.example',
       dispatchDays: 0,
     })
     const link = await desk.getByRole('link', { name: 'View your shop' }).getAttribute('href')
