@@ -30,7 +30,7 @@ export function asHarmlessText(text: string): string {
 }
 
 /** A cell that begins like a formula, and has more than the digits and signs of a phone number. */
-const formula = /(^|[;\t\r\n])(?=[ "]*[=+\-@＝＋－＠])(?![+\-][\d ()./-]*(?:$|[;\t\r\n]))/g
+const formula = /(^|[;\t\r\n])(?=[ "]*[=+\-@＝＋－＠])(?![+-][\d ()./-]*(?:$|[;\t\r\n]))/g
 
 /**
  * For a program, which would print an apostrophe. Postcodes and phone numbers stay as they are. Only
