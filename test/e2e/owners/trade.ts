@@ -246,7 +246,9 @@ export function tradeTests(three: () => Three): void {
         const buyer = await buyerWith(est, [item], 2)
         const { id } = await buyCart(buyer)
         await until(async () => (await seller.listStoreOrders()).items.length > 0)
-        await seller.endOrder((await seller.listStoreOrders()).items[0]?.id ?? 0, 'cancelled')
+        await seller.endOrder((await seller.listStoreOrders()).items[0]?.id ?? 0, 'cancelled', {
+          restock: true,
+        })
         await until(async () => (await buyer.getPurchase(id)).refunds[0]?.state === 'completed')
         expect(await paymentsOf(est, id)).toMatchObject([{ refunded: 2 * lamp.price.amount }])
       } finally {
