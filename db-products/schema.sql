@@ -570,6 +570,7 @@ CREATE TABLE IF NOT EXISTS state.payouts (
   reason       text COLLATE "C" NOT NULL,
   made_at_ms   bigint NOT NULL,
   marked_at_ms bigint,
+  file         text COLLATE "C",
   PRIMARY KEY (run_id, seller_id)
 );
 CREATE INDEX IF NOT EXISTS payouts_by_time ON state.payouts (made_at_ms, run_id, seller_id);

@@ -279,4 +279,9 @@ export const migrations: readonly Migration[] = [
       ) AS known
       WHERE count_id = known.id`,
   },
+  {
+    to: 31,
+    // Payouts know which bank file has them.
+    sql: 'ALTER TABLE IF EXISTS state.payouts ADD COLUMN file text COLLATE "C"',
+  },
 ]
