@@ -21,6 +21,12 @@ export const payoutTransitions: Readonly<Record<PayoutState, readonly PayoutStat
 /** Whoever begins a run draws its id. It ends up on bank statements, which have few characters. */
 export const runIdPattern = /^[A-Z0-9]{10}$/
 
+/** Such as `payouts-R7K2M9XQ4T.xml`, or `payouts-R7K2M9XQ4T-file2-rest.csv`. */
+export const bankFilePattern = /^payouts-[A-Z0-9]{10}(-file\d{1,9})?(-rest)?(\.csv|\.xml)?$/
+
+/** How many payouts one command puts into a file. */
+export const MOVES_MAX = 200
+
 export type PayoutKey = { readonly runId: string; readonly sellerId: number }
 
 /** A run pays each seller at most once, so these two name a payout for ever. */

@@ -8,6 +8,8 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { addAmounts, NOTE_LENGTH_MAX } from '../../common/ledger/entries.ts'
 import {
+  bankFilePattern,
+  MOVES_MAX,
   payoutIdOf,
   type PayoutObstacle,
   type PayoutState,
@@ -28,7 +30,7 @@ import type { Payout__Output, PayoutReply__Output } from '../gen/index.ts'
 import { stateOfSeller } from '../items/hidden.ts'
 import { type PayeeRow, payees, standings } from '../sellers/tables.ts'
 import { book, findPayee } from './book.ts'
-import { noteFetch, refuseIfFetched } from './fetches.ts'
+import { movePayouts, noteFetch, refuseIfFetched } from './fetches.ts'
 import { doubtfulSellersSql, isLive } from './live.ts'
 import { changedReply } from './payees.ts'
 import { lockCounter, seriesCounter } from './restored.ts'
@@ -50,12 +52,17 @@ const note = field.textOrNone(NOTE_LENGTH_MAX)
 /** 0: none. */
 const fetchSerial = integer(0, Number.MAX_SAFE_INTEGER)
 
+const fileName = z.string().regex(bankFilePattern)
+const fileOrNone = fileName.or(z.literal(''))
+const move = z.object({ sellerId: field.accountId, from: fileOrNone, to: fileOrNone })
+
 const newRun = z.object({ runId, groups: integer(1, SLOTS), minimum: integer(1, AMOUNT_MAX) })
 const marking = ofPayout
   .extend({
     state: z.enum(['paid', 'bounced', 'cancelled']),
     note,
     lastFetch: fetchSerial.optional(),
+    file: fileOrNone.optional(),
   })
   .refine(({ state, note }) => state !== 'paid' || note !== '', {
     path: ['note'],
@@ -66,6 +73,9 @@ const newFetch = z.object({
   serial: integer(1, Number.MAX_SAFE_INTEGER),
   operator: field.textOrNone(NAME_LENGTH_MAX),
   lastFetch: fetchSerial,
+  // Log entries of 0.5.0 and earlier lack these two.
+  files: z.array(fileName).max(2).optional(),
+  moves: z.array(move).max(MOVES_MAX).optional(),
 })
 const lostPayout = ofPayout.extend({ amount: integer(1, AMOUNT_MAX), reference: note })
 
@@ -97,9 +107,16 @@ export const payoutCalls = {
     callers: onlyOperator,
     route: 'chosen',
     refusals: ['PAYOUT_NOT_FOUND', 'PAYOUT_REFUSED'],
-    shape: newFetch,
-    apply: ({ runId, serial, operator, lastFetch }, tables, atMs) =>
-      noteFetch(runId, { serial, operator, atMs }, lastFetch, tables),
+    shape: newFetch.refine(({ files, moves }) => !moves?.length || Boolean(files?.length), {
+      path: ['files'],
+      error: 'must name the files of the moves',
+    }),
+    async apply({ runId, serial, operator, lastFetch, files = [], moves = [] }, tables, atMs) {
+      const fetch = { serial, operator, atMs, ...(files.length > 0 && { files }) }
+      const outcome = await noteFetch(runId, fetch, lastFetch, tables)
+      if (outcome.ok) await movePayouts(runId, moves, tables)
+      return outcome
+    },
     reply: changedReply,
   }),
 
@@ -229,6 +246,7 @@ async function open(
     reference: '',
     reason: '',
     marked_at_ms: null,
+    file: null,
   }
   tables.put(payouts, payout)
   const change = { available: -amount, inTransit: amount }
@@ -263,14 +281,17 @@ export async function takeBackTestPayout(
   await mark(payout, { state: 'cancelled', note, atMs }, tables)
 }
 
-type Marked = { readonly payout: Omit<PayoutRow, 'bank'>; readonly isChanged: boolean }
+type Marked = { readonly payout: Omit<PayoutRow, 'bank' | 'file'>; readonly isChanged: boolean }
 
-/** It is a stored result, which must not outlast the bank account of a deleted seller. */
-const marked = ({ bank: _, ...payout }: PayoutRow, isChanged: boolean): Outcome<Marked> =>
+/**
+ * It is a stored result, which must not outlast the bank account of a deleted seller. It lacks the
+ * file, so that old log entries give the results of 0.5.0.
+ */
+const marked = ({ bank: _, file: __, ...payout }: PayoutRow, isChanged: boolean): Outcome<Marked> =>
   succeed({ payout, isChanged })
 
 async function markPayout(
-  { runId: run_id, sellerId: seller_id, state, note, lastFetch }: z.output<typeof marking>,
+  { runId: run_id, sellerId: seller_id, state, note, lastFetch, file }: z.output<typeof marking>,
   tables: TableSession,
   atMs: number,
 ): Promise<Outcome<Marked>> {
@@ -287,6 +308,10 @@ async function markPayout(
       lastFetch,
     )
     if (refusal !== undefined) return refusal
+  }
+  if (file !== undefined && file !== (before.file ?? '')) {
+    const message = `Somebody has just changed which file has payout ${id}.`
+    return refuse('PAYOUT_REFUSED', { message, details: { file: before.file ?? '' } })
   }
   const payee = await findPayee(seller_id, tables)
   // Otherwise the next run would pay to the same account again. An entered payout names none.
@@ -342,9 +367,10 @@ export function payoutMessage(payout: PayoutRow): Payout__Output {
     reason,
     madeAtMs: payout.made_at_ms,
     ...(markedAtMs !== null && { markedAtMs }),
+    ...(payout.file !== null && { file: payout.file }),
   }
 }
 
 function payoutReply({ payout, isChanged }: Marked, replayed: boolean): PayoutReply__Output {
-  return { payout: payoutMessage({ ...payout, bank: null }), isChanged, replayed }
+  return { payout: payoutMessage({ ...payout, bank: null, file: null }), isChanged, replayed }
 }

@@ -93,7 +93,7 @@ export const runQueries = {
           groups,
           minimum,
           counts,
-          fetches: [...(run.fetches ?? [])],
+          fetches: (run.fetches ?? []).map((one) => ({ ...one, files: [...(one.files ?? [])] })),
           madeAtMs: run.made_at_ms,
           isComplete: run.after_seller_id === null,
           isBeforeRestore: run.series !== series,

@@ -121,8 +121,14 @@ export const creditNotes = defineTable({
 
 export type CreditNoteRow = RowOf<typeof creditNotes>
 
-/** Somebody has got the file of a run. `serial`: of its entry in the audit log. */
-export type Fetch = { readonly serial: number; readonly atMs: number; readonly operator: string }
+/** Somebody has got files of a run. `serial`: of its entry in the audit log. */
+export type Fetch = {
+  readonly serial: number
+  readonly atMs: number
+  readonly operator: string
+  /** Their names. Releases up to 0.5.0 have not stored them. */
+  readonly files?: readonly string[]
+}
 
 /** This group's part of a run. */
 export const runs = defineTable({
@@ -164,6 +170,8 @@ export const payouts = defineTable({
     reason: 'text',
     made_at_ms: 'bigint',
     marked_at_ms: nullable('bigint'),
+    /** The name of its bank file. Null: none, or one that 0.5.0 or earlier has written. */
+    file: nullable('text'),
   },
 })
 

@@ -92,6 +92,7 @@ export const payout = z
     bank: bankAccount.nullable().meta({
       description: 'As it was at the run. Null: it is erased, or the payout was entered later.',
     }),
+    file: z.string().nullable().meta({ description: 'The bank file that has it. Null: none.' }),
     reference: z.string().meta({ description: 'Of the bank, once it is paid.' }),
     reason: z.string().meta({ description: 'Why it has bounced or was cancelled.' }),
     madeAt: time,
@@ -108,7 +109,7 @@ export const run = z
     minimum: money,
     isComplete: z.boolean().meta({ description: 'False: it was interrupted. Finish it.' }),
     isBeforeRestore: z.boolean().meta({
-      description: 'It has no file and cannot be finished. Its payouts may have been sent.',
+      description: 'It gets no file and cannot be finished. Its payouts may have been sent.',
     }),
     total: count,
     counts: z.object({ open: count, paid: count, bounced: count, cancelled: count }),
@@ -121,6 +122,9 @@ const fetched = z.object({
   serial: fromOne.meta({ description: 'Of its entry in the record.' }),
   at: time,
   operator: z.string().nullable().meta({ description: 'Null: the command line.' }),
+  files: z.array(z.string()).nullable().meta({
+    description: 'Their names. Null: an earlier release has not recorded them.',
+  }),
 })
 
 const warnings = z
@@ -133,9 +137,32 @@ const warnings = z
   )
   .meta({ description: 'Open payouts to look at before they go to the bank.' })
 
+const sepaObstacle = z.enum([
+  'no_iban',
+  'outside_sepa',
+  'outside_eea',
+  'name_not_latin',
+  'too_large',
+])
+
+const sepaReasons = z.array(z.object({ payoutId: z.string(), why: sepaObstacle }))
+
+const runFile = z.object({
+  name: z.string().meta({
+    description: 'Without .xml or .csv: an earlier release has not recorded the format.',
+    examples: ['payouts-R7K2M9XQ4T.xml'],
+  }),
+  total: count,
+  open: count,
+})
+
 export const runDetail = z.object({
   run,
-  fetches: z.array(fetched).meta({ description: 'Who has asked for its file. Newest first.' }),
+  files: z.array(runFile).meta({ description: 'Those that have payouts. No payout is in two.' }),
+  unfiled: z.object({ ...count.shape, reasons: sepaReasons }).meta({
+    description: 'The open payouts that are in no file. `reasons`: why SEPA cannot pay some.',
+  }),
+  fetches: z.array(fetched).meta({ description: 'Who has asked for its files. Newest first.' }),
   warnings,
 })
 
@@ -146,19 +173,11 @@ export const runMade = z.object({
   missing,
 })
 
-const sepaObstacle = z.enum([
-  'no_iban',
-  'outside_sepa',
-  'outside_eea',
-  'name_not_latin',
-  'too_large',
-])
-
 const restOfSepa = z.object({
   name: z.string().meta({ examples: ['payouts-R7K2M9XQ4T-rest.csv'] }),
   text: z.string().meta({ description: 'CSV. Save it as UTF-8.' }),
   ...count.shape,
-  reasons: z.array(z.object({ payoutId: z.string(), why: sepaObstacle })),
+  reasons: sepaReasons,
 })
 
 export const bankFile = z.object({
@@ -166,7 +185,7 @@ export const bankFile = z.object({
   text: z.string().meta({ description: 'CSV, or with `sepa` pain.001.001.09. Save it as UTF-8.' }),
   ...count.shape,
   rest: restOfSepa.nullable().meta({
-    description: 'The open payouts that a SEPA file cannot have, if any. Pay them in another way.',
+    description: 'A second file, with the payouts that SEPA cannot pay. Pay them in another way.',
   }),
   warnings,
 })
@@ -237,6 +256,7 @@ export type SumsBody = z.infer<typeof sums>
 export type ManagedPayoutBody = z.infer<typeof payout>
 export type RunBody = z.infer<typeof run>
 export type FetchBody = z.infer<typeof fetched>
+export type RunFileBody = z.infer<typeof runFile>
 export type BankWarningBody = z.infer<typeof warnings>[number]
 export type RunDetailBody = z.infer<typeof runDetail>
 export type RunMadeBody = z.infer<typeof runMade>

@@ -87,17 +87,17 @@ export function runMethods(api: ApiClient) {
       call('GET /v1/payout-runs', { query }),
     getRun: (id: string): Promise<bodies.RunDetailBody> =>
       call('GET /v1/payout-runs/{id}', { params: { id } }),
-    /** PAYOUT_REFUSED if somebody has it, unless `lastFetch` names the newest fetch. */
+    /** Of the payouts that are in no file. For the others it needs `lastFetch` or `replaces`. */
     fetchBankFile: (
       id: string,
       body?: requests.FetchingRequest,
       options?: WriteOptions,
     ): Promise<bodies.BankFileBody> =>
       call('POST /v1/payout-runs/{id}/file', { params: { id }, body, ...options }),
-    /** All its open payouts. */
+    /** The open payouts of its file. PAYOUT_REFUSED without `files` if it has had several. */
     markRunPaid: (
       id: string,
-      body: requests.PayingRequest,
+      body: requests.RunPayingRequest,
       options?: WriteOptions,
     ): Promise<bodies.RunPaidBody> =>
       call('POST /v1/payout-runs/{id}/paid', { params: { id }, body, ...options }),
@@ -118,7 +118,7 @@ export function payoutMethods(api: ApiClient) {
       body: requests.BouncingRequest,
       options?: WriteOptions,
     ): Marked => call('POST /v1/payouts/{id}/bounced', { params: { id }, body, ...options }),
-    /** PAYOUT_REFUSED without `isUnsent` if its run has fetches, or is from before a restore. */
+    /** PAYOUT_REFUSED without `isUnsent` if it is in a file, or from before a restore. */
     cancelPayout: (id: string, body: requests.CancellingRequest, options?: WriteOptions): Marked =>
       call('POST /v1/payouts/{id}/cancelled', { params: { id }, body, ...options }),
     getPayoutLock: (): Promise<bodies.LockBody> => call('GET /v1/payout-lock'),

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { NOTE_LENGTH_MAX } from '../../../common/ledger/entries.ts'
 import {
   accountNumberPattern,
+  bankFilePattern,
   HOLDER_LENGTH_MAX,
   parsePayoutId,
   payoutStates,
@@ -90,12 +91,25 @@ const ownAccount = z.strictObject({
   bic: bicOrNone.meta({ examples: ['COBADEFFXXX'] }).default(''),
 })
 
+const fileName = z.string(field.notText).regex(bankFilePattern, {
+  error: 'must be the name that Agora has given a file, such as payouts-R7K2M9XQ4T.xml',
+})
+
 export const fetching = z.strictObject({
   sepa: ownAccount.optional().meta({
     description: 'For a SEPA file instead of CSV: the account that pays. Only in EUR and the EEA.',
   }),
+  withoutRest: flag.default(false).meta({
+    description: 'With `sepa`: what SEPA cannot pay stays without a file, and `rest` is null.',
+  }),
   lastFetch: id.optional().meta({
-    description: 'To fetch it again: the serial of the newest of its `fetches`.',
+    description: 'To fetch a file again: the serial of the newest of the `fetches` of the run.',
+  }),
+  file: fileName.optional().meta({
+    description: 'The file to fetch again. Needed if the run has several of this format.',
+  }),
+  replaces: fileName.optional().meta({
+    description: 'Confirms that the bank will not pay this file. Its open payouts get a new one.',
   }),
 })
 
@@ -108,14 +122,22 @@ export const payouts = page.extend({
 export const paying = z.strictObject({
   reference,
   withoutFile: flag.default(false).meta({
-    description: 'Confirms that the money was sent, although nobody has fetched the file.',
+    description: 'Confirms that the money was sent, although it is in no file.',
+  }),
+})
+export const runPaying = paying.extend({
+  withoutFile: flag.default(false).meta({
+    description: 'Only for a run without any file: confirms that all its money was sent.',
+  }),
+  files: z.array(fileName).min(1).max(100).optional().meta({
+    description: 'The files that the bank has paid. Needed if the run has had more than one.',
   }),
 })
 export const bouncing = z.strictObject({ reason })
 export const cancelling = z.strictObject({
   reason,
   isUnsent: flag.default(false).meta({
-    description: 'Confirms that the bank never got it. Needed once its file may be out.',
+    description: 'Confirms that the bank never got it. Needed once it may be in a file.',
   }),
 })
 
@@ -151,6 +173,7 @@ export type OwnAccount = z.output<typeof ownAccount>
 export type FetchingRequest = JsonFields<typeof fetching>
 export type PayoutsQuery = QueryFields<typeof payouts>
 export type PayingRequest = z.input<typeof paying>
+export type RunPayingRequest = z.input<typeof runPaying>
 export type BouncingRequest = z.input<typeof bouncing>
 export type CancellingRequest = z.input<typeof cancelling>
 export type LostPayoutRequest = z.input<typeof lostPayout>

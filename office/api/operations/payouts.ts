@@ -30,7 +30,7 @@ export const getRun = define({
   method: 'get',
   path: '/v1/payout-runs/{id}',
   id: 'getRun',
-  summary: 'Show a run, who has fetched its file, and which payouts need a second look',
+  summary: 'Show a run, its files, who has fetched them, and which payouts need a second look',
   params: requests.runKey,
   answer: body.runDetail,
   problems: ['PAYOUT_NOT_FOUND'],
@@ -53,8 +53,10 @@ export const fetchBankFile = define({
   ...ofRun,
   path: '/v1/payout-runs/{id}/file',
   id: 'fetchBankFile',
-  summary: "Fetch the file for the bank, with a complete run's open payouts",
-  description: 'If somebody has fetched it before, this is refused without `lastFetch`.',
+  summary: 'Fetch a file for the bank, with the open payouts of a run that are in no file yet',
+  description:
+    'If there are none, `lastFetch` fetches a file again. Only `replaces` puts a payout into a ' +
+    'second file.',
   body: requests.fetching,
   answer: body.bankFile,
   problems: [...refusals, 'PAYOUTS_LOCKED'],
@@ -64,8 +66,9 @@ export const markRunPaid = define({
   ...ofRun,
   path: '/v1/payout-runs/{id}/paid',
   id: 'markRunPaid',
-  summary: 'Mark all open payouts of a run as paid',
-  body: requests.paying,
+  summary: 'Mark the open payouts of the files that the bank has paid',
+  description: 'Payouts that are in another file, or in none, stay open.',
+  body: requests.runPaying,
   answer: body.runPaid,
   problems: refusals,
 })

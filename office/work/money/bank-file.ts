@@ -1,8 +1,14 @@
-/** Hands out the file for the bank. Whoever has it can pay, so nobody gets it unnoticed. */
+/** Hands out files for the bank. Whoever has one can pay, so nobody gets one unnoticed. */
 import { AppError } from '../../../common/errors.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import type { Balance__Output, Payout__Output } from '../../../db-products/api.ts'
-import type { BankFileBody, BankWarningBody, RunDetailBody } from '../../api/money/bodies.ts'
+import { invalid } from '../../../platform/http/route.ts'
+import type {
+  BankFileBody,
+  BankWarningBody,
+  FetchBody,
+  RunDetailBody,
+} from '../../api/money/bodies.ts'
 import * as requests from '../../api/money/requests.ts'
 import { RECENT_CHANGE_DAYS } from '../../api/money/words.ts'
 import { lookUpNames, sellerOf } from '../names.ts'
@@ -12,48 +18,43 @@ import { bankFilesOf, debtorOf } from './bank-formats.ts'
 import {
   fetchesText,
   fetching,
+  isUnfinished,
   noteOfFetch,
   readCancelled,
   readFetches,
   storeFetch,
 } from './fetches.ts'
+import { planFile } from './file-plan.ts'
+import { type FiledPayout, filesBody, isOpen, readFiled } from './files.ts'
 import { requireClearRun } from './going-live.ts'
-import { openPayouts } from './payouts.ts'
 import { readRun, requireUnlocked, runBody } from './runs.ts'
 import { readBalances } from './sums.ts'
 
 const refusal = (message: string): AppError => new AppError('PAYOUT_REFUSED', { message })
 
-/** By the id of the seller. */
-async function readOpenPayouts(call: OfficeCall, runId: string): Promise<Payout__Output[]> {
-  const all: Payout__Output[] = []
-  for await (const page of openPayouts(call, runId)) all.push(...page)
-  return all.sort((a, b) => a.sellerId - b.sellerId)
-}
-
-async function readPayable(call: OfficeCall, runId: string): Promise<Payout__Output[]> {
-  const payouts = await readOpenPayouts(call, runId)
-  if (payouts.length === 0) throw refusal(`Run ${runId} has no open payouts.`)
-  return payouts
-}
-
-/** With what the operator should know before fetching its file. PAYOUT_NOT_FOUND. */
+/** With what the operator should know before fetching a file. PAYOUT_NOT_FOUND. */
 export async function getRun(call: OfficeCall, id: string): Promise<RunDetailBody> {
   const run = await readRun(call, id)
-  const [fetches, warnings] = await Promise.all([
-    readFetches(call, run),
-    readOpenPayouts(call, run.id).then((payouts) => warningsAbout(call, payouts)),
-  ])
-  return { run: runBody(call, run), fetches, warnings }
+  const fetches = await readFetches(call, run)
+  const payouts = await readFiled(call, run, fetches)
+  const warnings = await warningsAbout(call, payouts.filter(isOpen))
+  return { run: runBody(call, run), ...filesBody(call, payouts), fetches, warnings }
 }
 
-/** The open payouts of a complete run. PAYOUT_NOT_FOUND, PAYOUT_REFUSED, PAYOUTS_LOCKED. */
+/**
+ * For a complete run. file-plan.ts says which payouts the file has. `check` gets the names of the
+ * file and its rest before anything is stored. PAYOUT_NOT_FOUND, PAYOUT_REFUSED, PAYOUTS_LOCKED.
+ */
 export async function fetchBankFile(
   call: OfficeCall,
   runId: string,
   request: requests.FetchingRequest = {},
+  check?: (names: readonly string[]) => void,
 ): Promise<BankFileBody> {
-  const { lastFetch, sepa } = checked(requests.fetching, request)
+  const { lastFetch, sepa, ...wanted } = checked(requests.fetching, request)
+  if (wanted.file !== undefined && wanted.replaces !== undefined) {
+    throw invalid([{ path: 'file', message: 'must be left out if a file is replaced' }])
+  }
   const debtor = debtorOf(call, sepa)
   const run = await readRun(call, runId)
   const { id } = run
@@ -63,33 +64,68 @@ export async function fetchBankFile(
   }
   if (!run.isComplete) throw refusal(`Run ${id} was interrupted. Finish it first.`)
   await requireClearRun(call, id)
-  const entry = { action: fetching, subject: `run ${id}`, note: noteOfFetch(lastFetch) }
+  const entry = { action: fetching, subject: `run ${id}`, note: noteOfFetch(request) }
   return await withAuditLog(call, entry, async ({ serial }) => {
+    // After this entry is in the log, so that it has the files of each fetch that has ended.
+    const present = await readRun(call, id)
     const [fetches, cancelled] = await Promise.all([
-      readFetches(call, run, serial),
-      readCancelled(call, run),
+      readFetches(call, present, serial),
+      readCancelled(call, present),
     ])
-    const payouts = await readPayable(call, id)
     const [newest] = fetches
+    if (newest !== undefined && newest.serial > serial) throw fetchedBefore(id, fetches)
+    const own = present.fetches.find((one) => one.serial === serial)?.files ?? []
+    const filed = await readFiled(call, present, fetches)
+    const payouts = beforeFirstTry(filed, { own, fetches, replaces: wanted.replaces })
+    const plan = planFile(call, { run, payouts, fetches }, { ...wanted, debtor })
     if (newest !== undefined && newest.serial !== lastFetch) {
-      const risk =
-        'If the bank gets it twice, sellers are paid twice. Confirm that you need it again.'
-      const message = `${fetchesText(id, fetches)} ${risk}`
-      throw new AppError('PAYOUT_REFUSED', { message, details: { lastFetch: newest.serial } })
+      const isInDoubt = lastFetch !== undefined || (await isUnfinished(call, run, newest))
+      if (plan.isAgain || isInDoubt) throw fetchedBefore(id, fetches)
     }
-    const doubtful = payouts.find((payout) => cancelled.has(payout.id))
+    const doubtful = plan.payouts.find((payout) => cancelled.has(payout.id))
     if (doubtful !== undefined) {
       throw refusal(`Somebody has begun to cancel payout ${doubtful.id}. Cancel it first.`)
     }
-    // A file that cannot be written must not count as fetched.
-    bankFilesOf(call, run, payouts, debtor)
-    await storeFetch(call, run, { serial, lastFetch })
-    return await finishing(`The file of run ${id} counts as fetched.`, async () => {
-      // A cancellation may have come just before.
-      const open = await readPayable(call, id)
-      return { ...bankFilesOf(call, run, open, debtor), warnings: await warningsAbout(call, open) }
+    const { files, moves, stem } = plan
+    check?.(files)
+    await storeFetch(call, run, { serial, lastFetch: newest?.serial ?? 0, files, moves })
+    return await finishing(`The file ${files[0]} counts as fetched.`, async () => {
+      // A cancellation or another fetch may have come just before.
+      const open = (await readFiled(call, run, fetches)).filter(
+        (payout) => isOpen(payout) && files.includes(payout.inFile ?? ''),
+      )
+      if (open.length === 0) throw refusal('It has no open payouts.')
+      const written = bankFilesOf(call, run, open, debtor, stem)
+      return { ...written, warnings: await warningsAbout(call, open) }
     })
   })
+}
+
+function fetchedBefore(runId: string, fetches: readonly FetchBody[]): AppError {
+  const risk = 'If the bank gets it twice, sellers are paid twice. Confirm that you need it again.'
+  const message = `${fetchesText(runId, fetches)} ${risk}`
+  return new AppError('PAYOUT_REFUSED', {
+    message,
+    details: { lastFetch: fetches[0]?.serial ?? 0 },
+  })
+}
+
+type Tries = {
+  /** The files that an earlier try of this request has stored. */
+  readonly own: readonly string[]
+  readonly fetches: readonly FetchBody[]
+  readonly replaces: string | undefined
+}
+
+/** A repeated request sees the payouts as its first try did, and so plans the same files. */
+function beforeFirstTry(
+  payouts: readonly FiledPayout[],
+  { own, fetches, replaces }: Tries,
+): FiledPayout[] {
+  const made = own.filter((name) => !fetches.some(({ files }) => files?.includes(name)))
+  return payouts.map((payout) =>
+    made.includes(payout.file ?? '') ? { ...payout, inFile: replaces ?? null } : payout,
+  )
 }
 
 /** Whoever has stolen a seller's password changes the bank account. */

@@ -1,11 +1,11 @@
-/** Writes the files of one fetch. Each open payout is in exactly one of them. */
+/** Writes the files of one fetch. Each payout is in exactly one of them. */
 import { asText, csvHeader, csvOf } from '../../../common/csv.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { BankAccount } from '../../../common/ledger/payouts.ts'
 import { formatAmount, formatMoney } from '../../../common/money.ts'
 import type { Payout__Output, PayoutRun__Output } from '../../../db-products/api.ts'
 import { invalid } from '../../../platform/http/route.ts'
-import type { BankFileBody } from '../../api/money/bodies.ts'
+import type { BankFileBody, RunBody } from '../../api/money/bodies.ts'
 import type { OwnAccount } from '../../api/money/requests.ts'
 import { SEPA_CURRENCY, sepaObstacleTexts } from '../../api/money/words.ts'
 import type { OfficeCall } from '../office.ts'
@@ -39,15 +39,18 @@ export function debtorOf(call: OfficeCall, own: OwnAccount | undefined): BankAcc
   ])
 }
 
-/** With a `debtor`, a SEPA file, and CSV for the payouts that it cannot have. PAYOUT_REFUSED. */
+/**
+ * With a `debtor`, a SEPA file, and CSV for the payouts that it cannot have. `name` has no
+ * extension. PAYOUT_REFUSED.
+ */
 export function bankFilesOf(
   call: OfficeCall,
   run: Pick<PayoutRun__Output, 'id' | 'madeAtMs'>,
   payouts: readonly Payout__Output[],
   debtor: BankAccount | undefined,
+  name = `payouts-${run.id}`,
 ): Omit<BankFileBody, 'warnings'> {
   const all = payouts.map((payout) => transferOf(call, payout))
-  const name = `payouts-${run.id}`
   if (debtor === undefined) return { ...csvFile(call, `${name}.csv`, all), rest: null }
   const transfers = all.filter((one) => sepaObstacle(one) === undefined)
   const others = all.flatMap((one) => {
@@ -57,13 +60,18 @@ export function bankFilesOf(
   if (transfers.length === 0) {
     const causes = [...new Set(others.map(({ why }) => sepaObstacleTexts[why]))].join(' ')
     throw refusal(
-      `SEPA can pay none of the open payouts of run ${run.id}. ${causes} Fetch the CSV file.`,
+      `SEPA can pay none of these payouts of run ${run.id}. ${causes} Fetch the CSV file.`,
     )
   }
   const reasons = others.map(({ id, why }) => ({ payoutId: id, why }))
   return {
     name: `${name}.xml`,
-    text: sepaText({ run, debtor, transfers }),
+    text: sepaText({
+      id: name.slice('payouts-'.length),
+      madeAtMs: run.madeAtMs,
+      debtor,
+      transfers,
+    }),
     ...countOf(call, transfers),
     rest: others.length === 0 ? null : { ...csvFile(call, `${name}-rest.csv`, others), reasons },
   }
@@ -75,7 +83,10 @@ function transferOf(call: OfficeCall, { id, bank, amount }: Payout__Output): Tra
   throw refusal(`The bank account of payout ${id} of ${sum} is erased. Cancel it first.`)
 }
 
-const countOf = (call: OfficeCall, transfers: readonly Transfer[]) => ({
+export const countOf = (
+  call: OfficeCall,
+  transfers: readonly Pick<Transfer, 'amount'>[],
+): RunBody['total'] => ({
   payouts: transfers.length,
   amount: moneyAt(call)(transfers.reduce((sum, { amount }) => sum + amount, 0)),
 })

@@ -1,26 +1,31 @@
 /**
- * Who has fetched the file of a run. Each products group stores that with its part of the run, and
+ * Who has fetched the files of a run. Each products group stores that with its part of the run, and
  * orders a fetch against a cancellation (db-products/ledger/fetches.ts).
  *
  * 0.3.0 has stored its fetches only in the audit log, so those entries count, too. Both actions
  * enter it first, and then read it. So if two operators act at once, the later learns of the
  * earlier.
  */
+import { MOVES_MAX } from '../../../common/ledger/payouts.ts'
 import type { Action__Output } from '../../../db-customers/api.ts'
 import type { PayoutRun__Output } from '../../../db-products/api.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
 import type { FetchBody } from '../../api/money/bodies.ts'
+import type { FetchingRequest } from '../../api/money/requests.ts'
 import type { OfficeCall } from '../office.ts'
 
 /** These names are stored in the audit log, so they must never change. */
 export const fetching = 'fetch file for bank'
 export const cancelling = 'cancel payout'
 
-/** For the entry of a fetch. */
-export const noteOfFetch = (lastFetch: number | undefined): string =>
-  lastFetch === undefined ? '' : `again, after entry ${lastFetch}`
+/** For the entry of a fetch. It begins with the format, which tells it from those of 0.5.0. */
+export function noteOfFetch({ sepa, lastFetch, replaces }: FetchingRequest): string {
+  const format = sepa === undefined ? 'CSV' : 'SEPA'
+  if (replaces !== undefined) return `${format}, in the place of ${replaces}`
+  return lastFetch === undefined ? format : `${format}, after entry ${lastFetch}`
+}
 
 type Wanted = { readonly action: string; readonly subjectStart: string }
 
@@ -48,11 +53,27 @@ export async function readFetches(
   own = Number.POSITIVE_INFINITY,
 ): Promise<FetchBody[]> {
   const entries = await findEntries(call, { action: fetching, subjectStart: `run ${run.id}` })
-  const all = [...run.fetches, ...entries.filter(({ serial, isDone }) => isDone || serial < own)]
-  return [...new Map(all.map((one) => [one.serial, one])).values()]
+  const logged = entries
+    .filter(({ serial, isDone }) => isDone || serial < own)
+    // An entry with a format hands out no file before the groups have stored its name.
+    .map((entry) => ({ ...entry, files: /^(CSV|SEPA)/.test(entry.note) ? [] : null }))
+  const stored = run.fetches.map((one) => ({ ...one, files: one.files.length ? one.files : null }))
+  return [...new Map([...logged, ...stored].map((one) => [one.serial, one])).values()]
     .filter(({ serial }) => serial !== own)
     .sort((a, b) => b.serial - a.serial)
-    .map(({ serial, atMs, operator }) => ({ serial, at: timeOf(atMs), operator: operator || null }))
+    .map(({ serial, atMs, operator, files }) => {
+      return { serial, at: timeOf(atMs), operator: operator || null, files }
+    })
+}
+
+/** Whether that fetch was begun and has not ended. It may be under way. */
+export async function isUnfinished(
+  call: OfficeCall,
+  run: PayoutRun__Output,
+  { serial }: FetchBody,
+): Promise<boolean> {
+  const entries = await findEntries(call, { action: fetching, subjectStart: `run ${run.id}` })
+  return entries.some((entry) => entry.serial === serial && !entry.isDone)
 }
 
 /** The ids of the payouts whose cancellation was begun. */
@@ -65,15 +86,35 @@ export async function readCancelled(
   return new Set(entries.map(({ subject }) => subject.slice('payout '.length)))
 }
 
-/** From now on, no payout of the run is cancelled unawares. PAYOUT_REFUSED after another fetch. */
+/** An empty name means no file. */
+export type Move = { readonly sellerId: number; readonly from: string; readonly to: string }
+
+type NewFetch = {
+  readonly serial: number
+  readonly lastFetch: number
+  readonly files: string[]
+  readonly moves: readonly Move[]
+}
+
+/**
+ * From now on, no payout of these files is cancelled unawares. Each group gets all moves, and makes
+ * those of its own payouts. PAYOUT_REFUSED after another fetch.
+ */
 export async function storeFetch(
   call: OfficeCall,
   { id: runId, groups }: PayoutRun__Output,
-  { serial, lastFetch = 0 }: { readonly serial: number; readonly lastFetch: number | undefined },
+  { moves, ...fetch }: NewFetch,
 ): Promise<void> {
-  for (const group of call.office.productGroups.slice(0, groups)) {
-    const fetch = { context: unkeyedContext(), runId, serial, lastFetch, operator: call.operator }
-    await group.noteFetch(fetch, call.withDeadline())
+  for (let at = 0; at === 0 || at < moves.length; at += MOVES_MAX) {
+    const step = {
+      ...fetch,
+      runId,
+      operator: call.operator,
+      moves: moves.slice(at, at + MOVES_MAX),
+    }
+    for (const group of call.office.productGroups.slice(0, groups)) {
+      await group.noteFetch({ context: unkeyedContext(), ...step }, call.withDeadline())
+    }
   }
 }
 
@@ -86,5 +127,5 @@ export function fetchesText(runId: string, fetches: readonly FetchBody[]): strin
     return `${who} at ${at.slice(0, 16).replace('T', ' ')} UTC`
   })
   const more = fetches.length > NAMED_MAX ? ', and earlier' : ''
-  return `The file of run ${runId} was fetched ${named.join(', ')}${more}.`
+  return `A file of run ${runId} was fetched ${named.join(', ')}${more}.`
 }

@@ -3,23 +3,25 @@ import { assert } from '../../../common/assert.ts'
 import { AppError } from '../../../common/errors.ts'
 import { type PayoutKey, type PayoutState, parsePayoutId } from '../../../common/ledger/payouts.ts'
 import { pagesOf } from '../../../common/pages.ts'
-import type {
-  Payout__Output,
-  PayoutReply__Output,
-  PayoutRun__Output,
-} from '../../../db-products/api.ts'
+import type { Payout__Output, PayoutReply__Output } from '../../../db-products/api.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import { given, timeOf } from '../../../roles/server/wire.ts'
-import type { ManagedPayoutBody, PayoutMarkedBody, RunPaidBody } from '../../api/money/bodies.ts'
+import type {
+  FetchBody,
+  ManagedPayoutBody,
+  PayoutMarkedBody,
+  RunPaidBody,
+} from '../../api/money/bodies.ts'
 import * as requests from '../../api/money/requests.ts'
 import { lookUpNames, sellerOf } from '../names.ts'
 import { checked, type OfficeCall, pageOf } from '../office.ts'
 import { finishing, withAuditLog } from '../audit-log.ts'
 import { datedBankBody } from './balances.ts'
 import { cancelling, fetchesText, readFetches } from './fetches.ts'
-import { readRun, runBody } from './runs.ts'
+import { allNames, type FiledPayout, fileOf, isOpen, namesOf, readFiled } from './files.ts'
+import { findRuns, readRun, runBody } from './runs.ts'
 import { moneyAt } from './sums.ts'
 
 async function payoutBodies(
@@ -27,7 +29,13 @@ async function payoutBodies(
   payouts: readonly Payout__Output[],
 ): Promise<ManagedPayoutBody[]> {
   const nameOf = await lookUpNames(call, payouts.map(sellerOf))
-  return payouts.map(({ id, runId, sellerId, reference, reason, markedAtMs, ...payout }) => ({
+  const unfiled = payouts.filter((payout) => isOpen(payout) && payout.file === undefined)
+  const fetchesOf = new Map<string, FetchBody[]>()
+  for (const run of await findRuns(call, [...new Set(unfiled.map(({ runId }) => runId))])) {
+    fetchesOf.set(run.id, await readFetches(call, run))
+  }
+  const files = payouts.map((one) => fileOf(call, one, fetchesOf.get(one.runId) ?? []))
+  return payouts.map(({ id, runId, sellerId, reference, reason, markedAtMs, ...payout }, at) => ({
     id,
     runId,
     sellerId,
@@ -35,6 +43,7 @@ async function payoutBodies(
     amount: moneyAt(call)(payout.amount),
     state: payout.state as PayoutState,
     bank: datedBankBody(payout.bank),
+    file: files[at] ?? null,
     reference,
     reason,
     madeAt: timeOf(payout.madeAtMs),
@@ -55,9 +64,9 @@ export async function listPayouts(
   return pageOf(await payoutBodies(call, page.payouts), '/v1/payouts', query, page.nextCursor)
 }
 
-/** A page at a time, newest first. Without `runId`: those of all runs. */
-export async function* openPayouts(call: OfficeCall, runId = ''): AsyncGenerator<Payout__Output[]> {
-  const request = { context: {}, runId, state: 'open', limit: PAGE_LIMIT_MAX }
+/** Those of all runs, a page at a time, newest first. */
+export async function* openPayouts(call: OfficeCall): AsyncGenerator<Payout__Output[]> {
+  const request = { context: {}, state: 'open', limit: PAGE_LIMIT_MAX }
   const pages = pagesOf((cursor) =>
     call.office.products.listPayouts({ ...request, cursor }, call.withDeadline()),
   )
@@ -91,8 +100,11 @@ type Mark = {
   readonly state: Exclude<PayoutState, 'open'>
   readonly note: string
   /** It runs when the action is in the audit log, under `serial`. It may refuse. */
-  readonly allow?: (serial: number) => Promise<{ readonly lastFetch: number }>
+  readonly allow?: (serial: number) => Promise<Seen>
 }
+
+/** What the operator's decision rests on. The group refuses it if that has changed. */
+type Seen = { readonly lastFetch: number; readonly file: string }
 
 function mayBeSent(doubt: string): AppError {
   const message = `${doubt} If the bank has this payout, the seller would be paid twice. Confirm that it was never sent.`
@@ -102,7 +114,7 @@ function mayBeSent(doubt: string): AppError {
 /** The group says only which state the payout is in, and that reads like a success. */
 function explained(error: unknown, wanted: Mark['state']): unknown {
   if (!(error instanceof AppError && error.code === 'PAYOUT_REFUSED')) return error
-  if (error.details.lastFetch !== undefined) return mayBeSent(error.message)
+  if ((error.details.lastFetch ?? error.details.file) !== undefined) return mayBeSent(error.message)
   const refusal = `This payout cannot be marked as ${wanted} any more. ${error.message}`
   const advice =
     'Its money went back to the balance, for a later run. If the bank has paid it after all, take ' +
@@ -127,11 +139,21 @@ async function mark(
   return await markedBody(call, reply)
 }
 
-/** A payout that is marked by mistake is never paid. A restore may have lost the fetch. */
-async function requireFetched(call: OfficeCall, run: PayoutRun__Output): Promise<void> {
-  if (run.isBeforeRestore || (await readFetches(call, run)).length > 0) return
-  const message = `Nobody has fetched the file of run ${run.id}. Confirm that the money was sent without it.`
-  throw new AppError('PAYOUT_REFUSED', { message, details: { lacksFetch: true } })
+/** With its run. PAYOUT_NOT_FOUND. `own`: as for `readFetches`. */
+async function readPayout(call: OfficeCall, id: string, own?: number) {
+  const { runId, sellerId } = keyOfPayout(id)
+  const run = await readRun(call, runId)
+  const fetches = await readFetches(call, run, own)
+  const request = { context: {}, runId, sellerId, limit: 1 }
+  const [payout] = (await call.office.products.listPayouts(request, call.withDeadline())).payouts
+  if (payout !== undefined) return { run, fetches, payout, inFile: fileOf(call, payout, fetches) }
+  throw new AppError('PAYOUT_NOT_FOUND', { message: `There is no payout ${runId}-${sellerId}.` })
+}
+
+/** A payout that is marked by mistake is never paid. */
+function lacksFile(what: string): AppError {
+  const message = `${what} Confirm that the money was sent without one.`
+  return new AppError('PAYOUT_REFUSED', { message, details: { lacksFetch: true } })
 }
 
 export async function markPaid(
@@ -140,7 +162,13 @@ export async function markPaid(
   request: requests.PayingRequest,
 ): Promise<PayoutMarkedBody> {
   const { reference: note, withoutFile } = checked(requests.paying, request)
-  if (!withoutFile) await requireFetched(call, await readRun(call, keyOfPayout(id).runId))
+  if (!withoutFile) {
+    const { run, payout, inFile } = await readPayout(call, id)
+    // A restore may have lost the fetch.
+    if (isOpen(payout) && inFile === null && !run.isBeforeRestore) {
+      throw lacksFile(`Payout ${payout.id} is in no bank file.`)
+    }
+  }
   return await mark(call, id, { action: 'mark payout as paid', state: 'paid', note })
 }
 
@@ -161,39 +189,67 @@ export async function cancelPayout(
   request: requests.CancellingRequest,
 ): Promise<PayoutMarkedBody> {
   const { reason: note, isUnsent } = checked(requests.cancelling, request)
-  const allow = async (serial: number): Promise<{ readonly lastFetch: number }> => {
-    const run = await readRun(call, keyOfPayout(id).runId)
-    const fetches = await readFetches(call, run, serial)
-    const isInDoubt = fetches.length > 0 || run.isBeforeRestore
-    if (isUnsent || !isInDoubt) return { lastFetch: fetches[0]?.serial ?? 0 }
+  const allow = async (serial: number): Promise<Seen> => {
+    const { run, fetches, payout, inFile } = await readPayout(call, id, serial)
+    const isInDoubt = payout.state !== 'cancelled' && (inFile !== null || run.isBeforeRestore)
+    if (isUnsent || !isInDoubt)
+      return { lastFetch: fetches[0]?.serial ?? 0, file: payout.file ?? '' }
     const doubt = run.isBeforeRestore
       ? `Run ${run.id} is from before a restore.`
-      : fetchesText(run.id, fetches)
+      : `${fetchesText(run.id, fetches)} This payout is in ${inFile}.`
     throw mayBeSent(doubt)
   }
   return await mark(call, id, { action: cancelling, state: 'cancelled', note, allow })
 }
 
-/** Marks all payouts of the run that are open. PAYOUT_NOT_FOUND, PAYOUT_REFUSED. */
+/** The open payouts of the files that the operator says the bank has paid. PAYOUT_REFUSED. */
+function sentAmong(
+  runId: string,
+  payouts: readonly FiledPayout[],
+  fetches: readonly FetchBody[],
+  { files, withoutFile }: requests.RunPayingRequest,
+): FiledPayout[] {
+  const open = payouts.filter(isOpen)
+  const present = namesOf(payouts)
+  const unknown = files?.find((name) => !present.includes(name))
+  if (unknown !== undefined) {
+    const message = `No payout of run ${runId} is in ${unknown}. Somebody may have replaced that file.`
+    throw new AppError('PAYOUT_REFUSED', { message })
+  }
+  if (present.length === 0) {
+    if (withoutFile || open.length === 0) return open
+    throw lacksFile(`No payout of run ${runId} is in a bank file.`)
+  }
+  const unpaid = namesOf(open)
+  if (files === undefined && unpaid.length > 0 && allNames(payouts, fetches).length > 1) {
+    const message = `Run ${runId} has had several files. Say which the bank has paid: ${unpaid.join(', ')}.`
+    throw new AppError('PAYOUT_REFUSED', { message, details: { files: unpaid.join(' ') } })
+  }
+  return open.filter(({ inFile }) => (files ?? present).includes(inFile ?? ''))
+}
+
+/** Payouts that are in another file, or in none, stay open. PAYOUT_NOT_FOUND, PAYOUT_REFUSED. */
 export async function markRunPaid(
   call: OfficeCall,
   runId: string,
-  request: requests.PayingRequest,
+  request: requests.RunPayingRequest,
 ): Promise<RunPaidBody> {
-  const { reference: note, withoutFile } = checked(requests.paying, request)
+  const paying = checked(requests.runPaying, request)
+  const { reference: note } = paying
   const run = await readRun(call, runId)
   const { id, isComplete, isBeforeRestore } = run
   if (!isComplete && !isBeforeRestore) {
     const message = `Run ${id} was interrupted, so no file of it can have gone to the bank.`
     throw new AppError('PAYOUT_REFUSED', { message })
   }
-  if (!withoutFile) await requireFetched(call, run)
-  const markOne = async ({ sellerId }: Payout__Output): Promise<boolean> => {
-    const marking = { context: unkeyedContext(), runId: id, sellerId, state: 'paid', note }
+  const fetches = await readFetches(call, run)
+  const sent = sentAmong(id, await readFiled(call, run, fetches), fetches, paying)
+  const markOne = async ({ sellerId, file = '' }: Payout__Output): Promise<boolean> => {
+    const marking = { context: unkeyedContext(), runId: id, sellerId, state: 'paid', note, file }
     try {
       return (await call.office.products.markPayout(marking, call.withDeadline())).isChanged
     } catch (error) {
-      // Somebody has just marked it as bounced, or cancelled it.
+      // Somebody has just marked it as bounced, cancelled it, or replaced its file.
       if (error instanceof AppError && error.code === 'PAYOUT_REFUSED') return false
       throw error
     }
@@ -201,7 +257,8 @@ export async function markRunPaid(
   return await withAuditLog(call, { action: 'mark run as paid', subject: `run ${id}`, note }, () =>
     finishing(`Some payouts of run ${id} may still be open. Mark it again.`, async () => {
       let marked = 0
-      for await (const page of openPayouts(call, id)) {
+      for (let at = 0; at < sent.length; at += PAGE_LIMIT_MAX) {
+        const page = sent.slice(at, at + PAGE_LIMIT_MAX)
         marked += (await Promise.all(page.map(markOne))).filter(Boolean).length
       }
       return { run: runBody(call, await readRun(call, id)), marked }

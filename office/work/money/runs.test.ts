@@ -2,62 +2,24 @@ import { describe, expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import type { PayoutKey } from '../../../common/ledger/payouts.ts'
 import { silent } from '../../../platform/testing/log.ts'
+import { fakeRecord } from '../audit-log.fixture.ts'
 import { commandLineCall, type Office } from '../office.ts'
 import { fetchBankFile, getRun } from './bank-file.ts'
+import type { Move } from './fetches.ts'
 import { cancelPayout, markRunPaid } from './payouts.ts'
 import { finishRun, makeRun } from './runs.ts'
 
-type Entry = { action: string; subject: string }
-type Action = Entry & { serial: number; requestId: string; atMs: number; isDone: boolean }
-type Written = { readonly context: { readonly requestId: string } }
+type NewFetch = { serial: number; lastFetch: number; files: string[]; moves: Move[] }
 
 const outage = (): never => {
   throw new AppError('UNAVAILABLE')
-}
-
-function fakeRecord() {
-  let actions: Action[] = []
-  let last = 0
-  return {
-    async beginAction({ context: { requestId }, action }: Written & { action: Entry }) {
-      const known = actions.find((one) => one.requestId === requestId)
-      if (known !== undefined) return known
-      last += 1
-      actions.unshift({ ...action, atMs: 0, serial: last, requestId, isDone: false })
-      return { serial: last }
-    },
-    async endAction({ serial, isDone }: Action) {
-      actions = actions.flatMap((one) => {
-        if (one.serial !== serial || one.isDone) return [one]
-        return isDone ? [{ ...one, isDone }] : []
-      })
-    },
-    async listActions({
-      cursor,
-      action,
-      subjectStart = '',
-    }: {
-      cursor: string
-      action?: string
-      subjectStart?: string
-    }) {
-      const listed = actions
-        .filter(({ serial }) => serial < Number(cursor || Infinity))
-        .filter((one) => !action || (one.action === action && one.subject.startsWith(subjectStart)))
-      // Without a filter, only an entry's own begin may look, at one place.
-      if (!action && !cursor) throw new Error('This reads the whole record')
-      return { actions: listed, nextCursor: '' }
-    },
-    lose: () => actions.splice(0),
-    getAccount: async () => ({ account: null }),
-  }
 }
 
 /** Two groups with two sellers each, who have 1.00 available. A step of a run looks at one. */
 function newMarket({ currency = 'KWD', currencyDecimals = 3 } = {}) {
   const config = { currency, currencyDecimals }
   const bank = { holder: 'Ada', number: 'AB12', bankCode: '', setAtMs: 0 }
-  const payouts: { id: string; runId: string; sellerId: number }[] = []
+  const payouts: { id: string; runId: string; sellerId: number; file?: string }[] = []
   const stepsOf = new Map<string, number[]>()
   const market = {
     stepsUntilCrash: Infinity,
@@ -74,10 +36,14 @@ function newMarket({ currency = 'KWD', currencyDecimals = 3 } = {}) {
   }
   const productGroups = [0, 1].map((group) => ({
     listUnsortedMoney: async () => ({ items: [] }),
-    async noteFetch({ serial, lastFetch }: { serial: number; lastFetch: number }) {
+    async noteFetch({ serial, lastFetch, files, moves }: NewFetch) {
       await market.beforeNote(group)
       refuseIfFetched(group, lastFetch, serial)
-      fetches[group]?.set(serial, { serial, operator: '', atMs: 0 })
+      fetches[group]?.set(serial, { serial, operator: '', atMs: 0, files })
+      for (const { sellerId, to } of moves) {
+        const payout = payouts.find((one) => one.sellerId === sellerId)
+        if (payout && Number(sellerId > 2) === group) payout.file = to
+      }
     },
     async advanceRun({ runId }: { runId: string }) {
       if (market.stepsUntilCrash <= 0) outage()
@@ -109,8 +75,10 @@ function newMarket({ currency = 'KWD', currencyDecimals = 3 } = {}) {
     listRuns: async ({ runIds }: { runIds: string[] }) => ({
       runs: runIds.filter((id) => stepsOf.has(id)).map(runOf),
     }),
-    listPayouts: async ({ runId }: { runId: string }) => ({
-      payouts: of(runId).map((one) => ({ ...one, bank, amount: 100, madeAtMs: 0 })),
+    listPayouts: async ({ runId, sellerId }: Partial<PayoutKey> & { runId: string }) => ({
+      payouts: of(runId)
+        .filter((one) => one.sellerId === (sellerId ?? one.sellerId))
+        .map((one) => ({ ...one, state: 'open', bank, amount: 100, madeAtMs: 0 })),
       nextCursor: '',
     }),
     async markPayout({ sellerId, lastFetch }: PayoutKey & { lastFetch: number }) {

@@ -95,19 +95,20 @@ const bicOf = ({ number, bankCode }: BankAccount): string =>
   isValidBIC(bankCode) && bankCode.slice(4, 6) === number.slice(0, 2) ? bankCode : ''
 
 type Batch = {
-  readonly run: { readonly id: string; readonly madeAtMs: number }
+  readonly id: string
+  readonly madeAtMs: number
   readonly debtor: BankAccount
   /** At least one. None of them has an obstacle, nor has the debtor. */
   readonly transfers: readonly Transfer[]
 }
 
-/** All files of a run have the same ids, so a bank that checks for duplicates refuses a second. */
-export function sepaText({ run, debtor, transfers }: Batch): string {
+/** All copies of a file have the same ids, so a bank that checks for that refuses a second. */
+export function sepaText({ id: messageId, madeAtMs, debtor, transfers }: Batch): string {
   const debtorName = sepaName(debtor.holder)
   const document = new Document('pain.001.001.09')
   Object.assign(document.grpHdr, {
-    id: run.id,
-    created: new Date(run.madeAtMs),
+    id: messageId,
+    created: new Date(madeAtMs),
     initiatorName: debtorName,
   })
   const batch = Object.assign(document.createPaymentInfo(), {

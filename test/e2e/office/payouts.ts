@@ -136,6 +136,12 @@ export function payoutRules(market: () => OfficeMarket): void {
     expect(existsSync(`${path}2`)).toBe(false)
     const confirmation = /--again \d+/.exec(second.stderr)?.[0].split(' ') ?? []
     expect((await fetchTo('-', ...confirmation)).stdout).toBe(readFileSync(path, 'utf8'))
+    const [old, next] = [`payouts-${id}.csv`, `payouts-${id}-file2.csv`]
+    expect(await fetchTo(`${path}3`, '--replace', old)).toMatchObject(refused(0, `--file ${next}`))
+    const pay = ['payouts', 'paid', id, '--reference', reference] as const
+    expect(await run(...pay)).toMatchObject(refused(5, '--file NAME'))
+    expect(await run(...pay, '--file', old)).toMatchObject(refused(5, 'may have replaced'))
+    expect(await said('payouts', 'show', id)).toMatch(/-file2\.csv +1 payout of 20\.00 USD, 1 open/)
 
     const cancel = ['payouts', 'cancel', `${id}-${moved.id}`, '--reason', 'Moved.'] as const
     expect(await run(...cancel)).toMatchObject(refused(5, '--unsent'))

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { password, usd } from '../../../operations/demo/people.ts'
 import type { OfficeClient } from '../../../office/api/client.ts'
-import type { RunBody } from '../../../office/api/money/bodies.ts'
+import type { RunDetailBody } from '../../../office/api/money/bodies.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { follow, look, press, see, type Visit } from './browser.ts'
@@ -21,11 +21,16 @@ import {
 import { newUsername } from './shopping.ts'
 
 /** This marketplace has dollars, so the answers for euros are made up. */
-async function fetchSepa(page: Page, run: RunBody): Promise<void> {
-  const total = { payouts: 1, amount: { ...run.total.amount, currency: 'EUR' } }
-  await page.route(`**/v1/payout-runs/${run.id}`, (route) =>
-    route.fulfill({ json: { run: { ...run, total }, fetches: [], warnings: [] } }),
-  )
+async function fetchSepa(page: Page, detail: RunDetailBody): Promise<void> {
+  const { id } = detail.run
+  const euros = (payouts: number) => ({
+    payouts,
+    amount: { amount: payouts * 1_000, currency: 'EUR' },
+  })
+  const run = { ...detail.run, total: euros(3), counts: { ...detail.run.counts, open: euros(3) } }
+  const reasons = [{ payoutId: `${id}-7`, why: 'outside_sepa' }]
+  let json: object = { ...detail, run, unfiled: { ...euros(3), reasons } }
+  await page.route(`**/v1/payout-runs/${id}`, (route) => route.fulfill({ json }))
   await page.reload()
   await press(page, 'Download bank file')
   await page.getByLabel('IBAN that pays').fill('DF89 3704 0044 0532 0130 00')
@@ -33,16 +38,32 @@ async function fetchSepa(page: Page, run: RunBody): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'Download bank file' }).click()
   await see(page, 'This is not a valid IBAN')
   await look(page, 'office-run-sepa')
-  const reasons = [{ payoutId: `${run.id}-7`, why: 'outside_sepa' }]
-  const rest = { name: 'rest.csv', text: 'id', ...total, reasons }
-  await page.route('**/file', (route) =>
-    route.fulfill({ json: { name: 'run.xml', text: '<Document/>', ...total, rest, warnings: [] } }),
-  )
-  expect((await downloaded(page, () => confirm(page, 'Download bank file'))).name).toBe('run.xml')
+
+  const name = `payouts-${id}.xml`
+  const fetches = [{ serial: 1, at: run.madeAt, operator: null, files: [name] }]
+  const files = [{ name, total: euros(2), open: euros(2) }]
+  const requests: object[] = []
+  await page.route(/\/(file|paid)$/, (route) => {
+    requests.push(route.request().postDataJSON())
+    json = { ...json, fetches, files, unfiled: { ...euros(1), reasons } }
+    return route.fulfill({
+      json: { name, text: '<Document/>', ...euros(2), rest: null, marked: 2 },
+    })
+  })
+  expect((await downloaded(page, () => confirm(page, 'Download bank file'))).name).toBe(name)
+  await page.reload()
   await see(page, 'The account is in a country outside SEPA.')
   await look(page, 'office-run-sepa-rest')
-  expect((await downloaded(page, () => press(page, 'Save the rest as CSV'))).name).toBe('rest.csv')
+  await press(page, /^Mark this file as paid/)
+  await see(page, 'That leaves 1 payout of this run open.')
+  await page.getByLabel('Bank reference').fill('Batch 3')
+  await confirm(page, /^Mark .* as paid$/)
+  await press(page, 'Download bank file')
+  await downloaded(page, () => confirm(page, 'Download bank file'))
+  expect(requests).toMatchObject([{ withoutRest: true }, { files: [name] }, { lastFetch: 1 }])
+  expect(requests[2]).not.toHaveProperty('sepa')
   await page.unrouteAll()
+  await page.reload()
 }
 
 export function payoutTests(visit: () => Visit): void {
@@ -107,16 +128,25 @@ export function payoutTests(visit: () => Visit): void {
       `${run?.id}-${bounced.id},Ada Lovelace,DE89370400440532013000,COBADEFFXXX,800.00,USD`,
     ])
 
-    await press(page, 'Download again')
+    await press(page, /^Download again: /)
     await page
       .getByRole('dialog')
       .getByText(new RegExp(`was downloaded by .${username}`))
       .waitFor()
-    await press(page, 'Download again')
+    await page.getByRole('dialog').getByRole('button', { name: 'Download again' }).click()
     await look(page, 'office-run-file-again')
     expect((await office.getRun(run?.id ?? '')).fetches).toHaveLength(1)
     await page.getByLabel('The bank will get only one copy').check()
     expect(await downloaded(page, () => confirm(page, 'Download again'))).toEqual(file)
+    await press(page, /^Replace: /)
+    await page.getByLabel('The bank has refused the old file').check()
+    await look(page, 'office-run-file-replace')
+    const name = `payouts-${run?.id}-file2.csv`
+    const replacing = () => confirm(page, 'Download a new file')
+    expect(await downloaded(page, replacing)).toEqual({ ...file, name })
+    await page.reload()
+    await page.getByText(`In ${name}`).nth(1).waitFor()
+    await look(page, 'office-run-filed')
     await press(page, about(paid.name, 'Cancel'))
     await see(page, 'the seller is paid twice')
     await look(page, 'office-payout-cancel')
@@ -155,8 +185,9 @@ export function payoutTests(visit: () => Visit): void {
     const page = await openOffice(visit())
     await see(page, /\d payouts? open/)
     // With one products group and few sellers, a run is a single command. So only this says so.
+    const detail = await office.getRun(run.id)
     await page.route(`**/v1/payout-runs/${run.id}`, (route) =>
-      route.fulfill({ json: { run: { ...run, isComplete: false }, fetches: [], warnings: [] } }),
+      route.fulfill({ json: { ...detail, run: { ...run, isComplete: false } } }),
     )
     await follow(page, /\d payouts? open/)
     await follow(page, `Run ${run.id}`)
@@ -166,12 +197,12 @@ export function payoutTests(visit: () => Visit): void {
     await page.unrouteAll()
     await press(page, 'Finish the run')
     await see(page, `Run ${run.id} has 1 payout of $5,000.00.`)
-    await fetchSepa(page, (await office.getRun(run.id)).run)
+    await fetchSepa(page, detail)
 
     await press(page, about(name, 'Mark as paid'))
-    await see(page, 'Nobody has downloaded the file of this run.')
+    await see(page, 'Agora knows of no file that has this money.')
     await page.getByLabel('Bank reference').fill('Cheque 7')
-    await page.getByLabel('The money was sent without the file').check()
+    await page.getByLabel('The money was sent all the same').check()
     await confirm(page, 'Mark $5,000.00 as paid')
     expect((await seller.listPayouts()).items).toMatchObject([
       { state: 'paid', reference: 'Cheque 7' },

@@ -1,7 +1,12 @@
-/** Fetching the file for the bank. Whoever gives it to the bank a second time pays twice. */
+/** Fetching files for the bank. Whoever gives a payout to the bank a second time pays twice. */
 import { FileDown } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import type { BankWarningBody, FetchBody, RunDetailBody } from '../../../office/api/money/bodies.ts'
+import type {
+  BankWarningBody,
+  FetchBody,
+  RunDetailBody,
+  RunFileBody,
+} from '../../../office/api/money/bodies.ts'
 import { SEPA_CURRENCY, warningTexts } from '../../../office/api/money/words.ts'
 import { Choice, Notice, Tick } from '../../kit/components.tsx'
 import { saveFile } from '../../kit/save-file.ts'
@@ -16,40 +21,117 @@ import {
   OwnAccountFields,
   ownAccountFields,
   ownAccountIn,
-  type RestFile,
+  SepaReasons,
 } from './sepa.tsx'
 
-type Props = {
-  readonly detail: RunDetailBody
-  /** Gets the payouts that a fetched SEPA file lacks. */
-  readonly onFetched: (rest: RestFile | null) => void
-}
+type Props = { readonly detail: RunDetailBody }
+
+/** A new file for the payouts that have none, a copy of a file, or a new file in its place. */
+type Purpose =
+  { readonly kind: 'new' } | { readonly kind: 'again' | 'replace'; readonly file: RunFileBody }
 
 const formats = [
   ['sepa', 'SEPA'],
   ['csv', 'CSV'],
 ] as const
 
-export function FetchFile({ detail, onFetched }: Props) {
-  const isFirst = detail.fetches.length === 0
+const words = {
+  new: { title: 'Download the bank file?', verb: 'Download bank file' },
+  again: { title: 'Download the bank file again?', verb: 'Download again' },
+  replace: { title: 'Replace this file?', verb: 'Download a new file' },
+} as const
+
+/** Undefined if an earlier release has not recorded it. */
+function formatOf({ name }: RunFileBody): 'sepa' | 'csv' | undefined {
+  if (name.endsWith('.xml')) return 'sepa'
+  return name.endsWith('.csv') ? 'csv' : undefined
+}
+
+export const openFiles = ({ files }: RunDetailBody): RunFileBody[] =>
+  files.filter(({ open }) => open.payouts > 0)
+
+/** The files that have open payouts, and the payouts that still need one. */
+export function BankFiles({ detail }: Props) {
+  const { files, unfiled } = detail
+  const opening = (purpose: Purpose) => (closing: Closing) => (
+    <FetchDialog {...{ detail, purpose }} {...closing} />
+  )
   return (
-    <Opener
-      text={isFirst ? 'Download bank file' : 'Download again'}
-      icon={FileDown}
-      look={isFirst ? 'primary' : 'plain'}
-    >
-      {(closing) => <FetchDialog {...{ detail, onFetched }} {...closing} />}
-    </Opener>
+    <div class="stack">
+      {files.length === 0 && <p class="muted">Nobody has it yet.</p>}
+      {openFiles(detail).map((file) => (
+        <div key={file.name} class="stack tight">
+          <FileLine file={file} />
+          <Fetches {...{ detail, file }} />
+          <div class="row">
+            <Opener
+              text="Download again"
+              label={`Download again: ${file.name}`}
+              icon={FileDown}
+              isOffered={formatOf(file) !== undefined}
+            >
+              {opening({ kind: 'again', file })}
+            </Opener>
+            <Opener text="Replace" label={`Replace: ${file.name}`}>
+              {opening({ kind: 'replace', file })}
+            </Opener>
+          </div>
+        </div>
+      ))}
+      {files.length > 0 && unfiled.payouts > 0 && (
+        <Notice tone="warning">
+          In no file yet: <strong>{countText(unfiled)}</strong>. Download a further file. It has
+          none of the others.
+          <SepaReasons reasons={unfiled.reasons} />
+        </Notice>
+      )}
+      <div class="row">
+        <Opener
+          text="Download bank file"
+          icon={FileDown}
+          look="primary"
+          isOffered={unfiled.payouts > 0}
+        >
+          {opening({ kind: 'new' })}
+        </Opener>
+      </div>
+    </div>
   )
 }
 
-function FetchDialog({ detail: { run, fetches, warnings }, onFetched, onClose }: Props & Closing) {
+export function FileLine({ file }: { readonly file: RunFileBody }) {
+  return (
+    <p>
+      <code class="id">{file.name}</code> has {countText(file.open)}
+      {file.open.payouts < file.total.payouts && ' still open'}.
+    </p>
+  )
+}
+
+function firstFormat({ run, unfiled }: RunDetailBody, purpose: Purpose): string {
+  if (run.total.amount.currency !== SEPA_CURRENCY) return 'csv'
+  if (purpose.kind === 'new') return unfiled.reasons.length < unfiled.payouts ? 'sepa' : 'csv'
+  return formatOf(purpose.file) ?? 'csv'
+}
+
+function FetchDialog({
+  detail,
+  purpose,
+  onClose,
+}: Props & Closing & { readonly purpose: Purpose }) {
+  const { run, fetches, unfiled, warnings } = detail
+  const [format, setFormat] = useState(firstFormat(detail, purpose))
   const [last] = fetches
-  const offersSepa = run.total.amount.currency === SEPA_CURRENCY
-  const [format, setFormat] = useState<string>(offersSepa ? 'sepa' : 'csv')
   const work = async (text: (name: string) => string): Promise<string> => {
     const sepa = format === 'sepa' ? ownAccountIn(text) : undefined
-    const request = { lastFetch: last?.serial, sepa }
+    const request = {
+      lastFetch: last?.serial,
+      sepa,
+      // Browsers may block the second download of one click.
+      withoutRest: true,
+      ...(purpose.kind === 'again' && { file: purpose.file.name }),
+      ...(purpose.kind === 'replace' && { replaces: purpose.file.name }),
+    }
     const file = await office.fetchBankFile(run.id, request).catch((error) => {
       // Somebody else may have been faster. Then this dialog must say who.
       reloadViews()
@@ -57,40 +139,34 @@ function FetchDialog({ detail: { run, fetches, warnings }, onFetched, onClose }:
     })
     saveFile(file.name, new Blob([file.text], { type: sepa ? 'application/xml' : 'text/csv' }))
     if (sepa) lastOwnAccount.write(sepa)
-    onFetched(file.rest)
     return `${file.name} has ${countText(file)}.`
   }
+  // Without such payouts, the server would take this request for a second copy.
+  const isOff =
+    purpose.kind === 'new' && unfiled.payouts <= (format === 'sepa' ? unfiled.reasons.length : 0)
   return (
     <ActionDialog
-      title={last ? 'Download the bank file again?' : 'Download the bank file?'}
-      verb={last ? 'Download again' : 'Download bank file'}
-      look={last ? 'danger' : 'primary'}
+      {...words[purpose.kind]}
+      look={purpose.kind === 'new' ? 'primary' : 'danger'}
       fields={format === 'sepa' ? ownAccountFields : []}
-      {...{ work, onClose }}
+      {...{ work, onClose, isOff }}
     >
       {({ error }) => (
         <>
-          <p>
-            It has <strong>{countText(run.counts.open)}</strong>.{' '}
-            {!last && 'Other operators will see that you have it.'}
-          </p>
-          {offersSepa && (
+          {purpose.kind === 'new' ? <Unfiled detail={detail} /> : <FileLine file={purpose.file} />}
+          {run.total.amount.currency === SEPA_CURRENCY && purpose.kind !== 'again' && (
             <Choice label="Format" value={format} options={formats} onChange={setFormat} />
           )}
           {format === 'sepa' && <OwnAccountFields error={error} />}
-          {!last && <BankWarnings warnings={warnings} />}
-          {last && (
-            <>
-              <Notice tone="warning">
-                {fetchedText(last)} <strong>If the bank gets it twice, it may pay twice.</strong>
-              </Notice>
-              <Tick
-                key={last.serial}
-                name="isSure"
-                label="The bank will get only one copy"
-                required
-              />
-            </>
+          {format === 'sepa' && purpose.kind === 'new' && unfiled.reasons.length > 0 && (
+            <Notice tone="warning">
+              A SEPA file leaves these out. They need a CSV file.
+              <SepaReasons reasons={unfiled.reasons} />
+            </Notice>
+          )}
+          {purpose.kind !== 'again' && <BankWarnings warnings={warnings} />}
+          {purpose.kind !== 'new' && (
+            <Confirmation key={last?.serial} {...{ detail, ...purpose }} />
           )}
         </>
       )}
@@ -98,18 +174,66 @@ function FetchDialog({ detail: { run, fetches, warnings }, onFetched, onClose }:
   )
 }
 
-export function fetchedText({ operator, at }: FetchBody): string {
+function Unfiled({ detail: { unfiled } }: Props) {
+  if (unfiled.payouts === 0) return <p>Each payout is in a file now.</p>
+  return (
+    <p>
+      In no file yet: <strong>{countText(unfiled)}</strong>. Other operators will see that you have
+      the file.
+    </p>
+  )
+}
+
+type FileProps = Props & { readonly file: RunFileBody }
+
+function Confirmation({ detail, file, kind }: FileProps & Pick<Purpose, 'kind'>) {
+  const [risk, label] =
+    kind === 'again'
+      ? ['If the bank gets it twice, it may pay twice.', 'The bank will get only one copy']
+      : [
+          'If the bank pays both files, these sellers are paid twice. Destroy the old one.',
+          'The bank has refused the old file, or never got it',
+        ]
+  return (
+    <>
+      <Notice tone="warning">
+        {fetchedText(detail, file.name)} <strong>{risk}</strong>
+      </Notice>
+      <Tick name="isSure" label={label} required />
+    </>
+  )
+}
+
+/** Newest first. The fetches of an earlier release name no file. */
+function fetchesOf({ fetches }: RunDetailBody, name: string): FetchBody[] {
+  const named = fetches.filter(({ files }) => files?.includes(name))
+  return named.length > 0 ? named : fetches.filter(({ files }) => files === null)
+}
+
+function fetchText({ operator, at }: FetchBody): string {
   const who = operator === null ? 'on the command line' : `by ${isolated(operator)}`
   return `The file was downloaded ${who} on ${timeText(at)}.`
 }
 
-export function Fetches({ fetches }: { readonly fetches: readonly FetchBody[] }) {
-  if (fetches.length === 0) return <p class="muted">Nobody has it yet.</p>
+/** Who has last downloaded the file of this name. */
+export function fetchedText(detail: RunDetailBody, name: string): string {
+  const [last] = fetchesOf(detail, name)
+  return last ? fetchText(last) : 'The file was downloaded.'
+}
+
+function Fetches({ detail, file }: FileProps) {
   return (
     <div class="muted">
-      {fetches.map((one) => (
-        <p key={one.serial}>{fetchedText(one)}</p>
+      {fetchesOf(detail, file.name).map((one) => (
+        <p key={one.serial}>{fetchText(one)}</p>
       ))}
+      {formatOf(file) === undefined && (
+        <p>
+          That was before an upgrade, so its format is unknown.{' '}
+          {file.name.endsWith('-rest') &&
+            'A CSV file had these payouts, but a SEPA file has left them out. If the bank never got them, replace this file.'}
+        </p>
+      )}
     </div>
   )
 }

@@ -5,6 +5,7 @@ import type {
   ManagedPayoutBody,
   PayoutMarkedBody,
   RunDetailBody,
+  RunFileBody,
 } from '../../../office/api/money/bodies.ts'
 import type { PayingRequest } from '../../../office/api/money/requests.ts'
 import { Notice, Tick } from '../../kit/components.tsx'
@@ -14,50 +15,91 @@ import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { LineField } from '../parts/fields.tsx'
 import { uniqueNameOf } from '../parts/links.tsx'
-import { fetchedText } from './bank-file.tsx'
+import { FileLine, fetchedText, openFiles } from './bank-file.tsx'
 import { countText } from './rows.tsx'
 
 type RunProps = { readonly detail: RunDetailBody }
 type Props = RunProps & { readonly payout: ManagedPayoutBody }
 
-const mayBeSent = ({ run, fetches }: RunDetailBody): boolean =>
-  fetches.length > 0 || run.isBeforeRestore
+const mayBeSent = ({ file }: ManagedPayoutBody, { run }: RunDetailBody): boolean =>
+  file !== null || run.isBeforeRestore
 
 const paying = (text: (name: string) => string): PayingRequest => ({
   reference: text('reference'),
   withoutFile: text('withoutFile') !== '',
 })
 
-export function MarkAllPaid({ detail }: RunProps) {
-  const { id, counts } = detail.run
+/** A button for each file, so that a payout is marked only with the file that has it. */
+export function MarkFilesPaid({ detail }: RunProps) {
+  const { run, files } = detail
+  const isAll = ({ open }: RunFileBody): boolean => open.payouts === run.counts.open.payouts
+  if (files.length === 0) {
+    return (
+      <div class="row">
+        <Opener text="Mark all as paid" icon={CheckCheck}>
+          {(closing) => <FilePaidDialog {...{ detail, file: undefined }} {...closing} />}
+        </Opener>
+      </div>
+    )
+  }
   return (
-    <Opener
-      text="Mark all as paid"
-      icon={CheckCheck}
-      look={mayBeSent(detail) ? 'primary' : 'plain'}
-    >
-      {(closing) => (
-        <ActionDialog
-          {...closing}
-          title="Has the bank paid them all?"
-          verb={`Mark ${moneyText(counts.open.amount)} as paid`}
-          fields={['reference']}
-          work={async (text) => {
-            const { marked } = await office.markRunPaid(id, paying(text))
-            return marked === 0
-              ? 'No payout is open.'
-              : `You have marked ${counted(marked, 'payout')} as paid.`
-          }}
-        >
-          {({ error }) => <Paying what={countText(counts.open)} {...{ detail, error }} />}
-        </ActionDialog>
-      )}
-    </Opener>
+    <div class="stack">
+      {openFiles(detail).map((file) => (
+        <div key={file.name} class="stack tight">
+          <FileLine file={file} />
+          <div class="row">
+            <Opener
+              {...(isAll(file)
+                ? { text: 'Mark all as paid' }
+                : {
+                    text: 'Mark this file as paid',
+                    label: `Mark this file as paid: ${file.name}`,
+                  })}
+              icon={CheckCheck}
+              look="primary"
+            >
+              {(closing) => <FilePaidDialog {...{ detail, file }} {...closing} />}
+            </Opener>
+          </div>
+        </div>
+      ))}
+    </div>
   )
 }
 
-function Paying(props: RunProps & { readonly what: string; readonly error: unknown }) {
-  const { detail, what, error } = props
+/** Without a `file`: all payouts of a run that has none. */
+function FilePaidDialog(props: RunProps & Closing & { readonly file: RunFileBody | undefined }) {
+  const { detail, file, onClose } = props
+  const { id, counts } = detail.run
+  const open = file?.open ?? counts.open
+  const others = counts.open.payouts - open.payouts
+  const work = async (text: (name: string) => string): Promise<string> => {
+    const { marked } = await office.markRunPaid(id, { ...paying(text), files: file && [file.name] })
+    return marked === 0
+      ? 'None of these payouts is open.'
+      : `You have marked ${counted(marked, 'payout')} as paid.`
+  }
+  return (
+    <ActionDialog
+      title={file ? 'Has the bank paid this file?' : 'Has the bank paid them all?'}
+      verb={`Mark ${moneyText(open.amount)} as paid`}
+      fields={['reference']}
+      {...{ work, onClose }}
+    >
+      {({ error }) => (
+        <>
+          {file && <FileLine file={file} />}
+          {others > 0 && <p>That leaves {counted(others, 'payout')} of this run open.</p>}
+          <Paying what={countText(open)} lacksFile={file === undefined} error={error} />
+        </>
+      )}
+    </ActionDialog>
+  )
+}
+
+type PayingProps = { readonly what: string; readonly lacksFile: boolean; readonly error: unknown }
+
+function Paying({ what, lacksFile, error }: PayingProps) {
   return (
     <>
       <p>
@@ -65,10 +107,10 @@ function Paying(props: RunProps & { readonly what: string; readonly error: unkno
         a payout as bounced.
       </p>
       <LineField name="reference" error={error} hint="As in its statement. Sellers see it." />
-      {!mayBeSent(detail) && (
+      {lacksFile && (
         <>
-          <Notice tone="warning">Nobody has downloaded the file of this run.</Notice>
-          <Tick name="withoutFile" label="The money was sent without the file" required />
+          <Notice tone="warning">Agora knows of no file that has this money.</Notice>
+          <Tick name="withoutFile" label="The money was sent all the same" required />
         </>
       )}
     </>
@@ -117,7 +159,9 @@ function PaidDialog({ payout, detail, onClose }: Props & Closing) {
       onClose={onClose}
       work={async (text) => markedText(await office.markPayoutPaid(payout.id, paying(text)))}
     >
-      {({ error }) => <Paying what={payoutText(payout)} {...{ detail, error }} />}
+      {({ error }) => (
+        <Paying what={payoutText(payout)} lacksFile={!mayBeSent(payout, detail)} error={error} />
+      )}
     </ActionDialog>
   )
 }
@@ -148,7 +192,6 @@ function BouncedDialog({ payout, onClose }: Props & Closing) {
 }
 
 function CancelDialog({ payout, detail, onClose }: Props & Closing) {
-  const [last] = detail.fetches
   const work = async (text: (name: string) => string): Promise<string> => {
     const request = { reason: text('reason'), isUnsent: text('isUnsent') !== '' }
     return markedText(await office.cancelPayout(payout.id, request))
@@ -168,10 +211,12 @@ function CancelDialog({ payout, detail, onClose }: Props & Closing) {
             again, and the next run takes it. To hold it back for longer, suspend the seller.
           </p>
           <LineField name="reason" error={error} hint="The seller sees it." />
-          {mayBeSent(detail) && (
+          {mayBeSent(payout, detail) && (
             <>
               <Notice tone="warning">
-                {last ? fetchedText(last) : 'The file may have been sent before the restore.'}{' '}
+                {payout.file
+                  ? fetchedText(detail, payout.file)
+                  : 'The file may have been sent before the restore.'}{' '}
                 <strong>If the bank pays it all the same, the seller is paid twice.</strong>
               </Notice>
               <Tick name="isUnsent" label="The bank has not got it, and will not" required />

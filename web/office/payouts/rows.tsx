@@ -75,7 +75,7 @@ export function BankAccount({ bank }: { readonly bank: NonNullable<ManagedPayout
 
 /** `more` stands below it. */
 export function payoutRow(payout: ManagedPayoutBody, more?: ComponentChildren) {
-  const { id, amount, state, bank, reference, reason, madeAt, markedAt } = payout
+  const { id, amount, state, bank, file, reference, reason, madeAt, markedAt } = payout
   return (
     <TallEntry
       key={id}
@@ -101,6 +101,12 @@ export function payoutRow(payout: ManagedPayoutBody, more?: ComponentChildren) {
           </>
         )}
       </small>
+      {file !== null && (
+        <small class="muted">
+          In <code class="id">{file}</code>
+        </small>
+      )}
+      {file === null && state === 'open' && <small>In no file yet</small>}
       <Words text={reason} />
       {more}
     </TallEntry>

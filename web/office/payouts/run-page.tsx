@@ -13,11 +13,10 @@ import { Problem, useWork } from '../parts/action.tsx'
 import { Card, Detail, ListCard, Step, Sums } from '../parts/layout.tsx'
 import { payoutsPath } from '../parts/links.tsx'
 import { useView } from '../views.ts'
-import { BankWarnings, FetchFile, Fetches } from './bank-file.tsx'
+import { BankFiles, BankWarnings, openFiles } from './bank-file.tsx'
 import { madeText } from './make-run.tsx'
-import { MarkAllPaid, Marking } from './marking.tsx'
+import { MarkFilesPaid, Marking } from './marking.tsx'
 import { countText, payoutRow, RunBadges } from './rows.tsx'
-import { Rest, type RestFile } from './sepa.tsx'
 
 export function RunPage({ id }: { readonly id: string }) {
   const { runId, sellerId } = parsePayoutId(id) ?? { runId: id, sellerId: undefined }
@@ -52,16 +51,16 @@ export function RunPage({ id }: { readonly id: string }) {
 type Props = { readonly detail: RunDetailBody }
 
 function Next({ detail }: Props) {
-  const { run, fetches, warnings } = detail
-  const [rest, setRest] = useState<RestFile | null>(null)
+  const { run, warnings } = detail
   if (!run.isComplete && !run.isBeforeRestore) return <Interrupted run={run} />
   if (run.counts.open.payouts === 0) return null
   const marking = (
-    <Step title="Mark what the bank has done" action={<MarkAllPaid detail={detail} />}>
+    <Step title="Mark what the bank has done">
       <p class="muted">
         First mark those below that it has not paid. Each seller gets an email about a payout that
         is paid or has bounced.
       </p>
+      <MarkFilesPaid detail={detail} />
     </Step>
   )
   return (
@@ -79,18 +78,16 @@ function Next({ detail }: Props) {
         </ol>
       ) : (
         <ol class="steps">
-          <Step
-            title="Download bank file"
-            action={<FetchFile detail={detail} onFetched={setRest} />}
-          >
-            <Fetches fetches={fetches} />
-            {rest && <Rest rest={rest} />}
+          <Step title="Download bank file">
+            <BankFiles detail={detail} />
             <BankWarnings warnings={warnings} />
           </Step>
           <Step title="Give it to your bank, once">
             <p class="muted">
               Check that the bank shows {countText(run.counts.open)}
-              {rest && ', with the rest'}.
+              {openFiles(detail).length + Math.sign(detail.unfiled.payouts) > 1 &&
+                ', over all files'}
+              .
             </p>
           </Step>
           {marking}

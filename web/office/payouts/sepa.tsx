@@ -1,14 +1,11 @@
 /** What a SEPA file adds to a fetch: the account that pays, and the payouts that it cannot have. */
-import { FileDown } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import type { BankFileBody } from '../../../office/api/money/bodies.ts'
+import type { RunDetailBody } from '../../../office/api/money/bodies.ts'
 import type { OwnAccount } from '../../../office/api/money/requests.ts'
 import { sepaObstacleTexts } from '../../../office/api/money/words.ts'
-import { Button, Field, Notice } from '../../kit/components.tsx'
-import { saveFile } from '../../kit/save-file.ts'
+import { Field } from '../../kit/components.tsx'
 import { stored } from '../../kit/settings.ts'
 import { fieldProblem } from '../../kit/words.ts'
-import { countText } from './rows.tsx'
 
 export const lastOwnAccount = stored<OwnAccount>('own bank account')
 
@@ -36,32 +33,20 @@ export function OwnAccountFields({ error }: { readonly error: unknown }) {
   )
 }
 
-export type RestFile = NonNullable<BankFileBody['rest']>
-
 const REASONS_SHOWN = 5
 
-/** It has a button of its own, because browsers may block the second download of one click. */
-export function Rest({ rest }: { readonly rest: RestFile }) {
-  const { name, text, reasons } = rest
+/** Why SEPA cannot pay some payouts. */
+export function SepaReasons({ reasons }: Pick<RunDetailBody['unfiled'], 'reasons'>) {
+  if (reasons.length === 0) return null
   const further = reasons.length - REASONS_SHOWN
   return (
-    <Notice tone="warning">
-      The SEPA file lacks <strong>{countText(rest)}</strong>. Save the rest now, and pay it in
-      another way before you mark the run as paid.
-      <ul>
-        {reasons.slice(0, REASONS_SHOWN).map(({ payoutId, why }) => (
-          <li key={payoutId}>
-            {payoutId}: {sepaObstacleTexts[why]}
-          </li>
-        ))}
-        {further > 0 && <li>{further.toLocaleString()} more</li>}
-      </ul>
-      <Button
-        icon={FileDown}
-        onClick={() => saveFile(name, new Blob([text], { type: 'text/csv' }))}
-      >
-        Save the rest as CSV
-      </Button>
-    </Notice>
+    <ul>
+      {reasons.slice(0, REASONS_SHOWN).map(({ payoutId, why }) => (
+        <li key={payoutId}>
+          {payoutId}: {sepaObstacleTexts[why]}
+        </li>
+      ))}
+      {further > 0 && <li>{further.toLocaleString()} more</li>}
+    </ul>
   )
 }

@@ -40,11 +40,15 @@ function addRunCommands(parent: Command): void {
     .action((flags) =>
       runConnected(flags, async (connection) => (await runs()).list(connection, flags.limit)),
     )
-  addOfficeCommand(parent, 'show <run>', 'show a run, and who has fetched its file').action(
+  addOfficeCommand(parent, 'show <run>', 'show a run, its files, and who has fetched them').action(
     (id: string, flags) =>
       runConnected(flags, async (connection) => (await runs()).show(connection, id)),
   )
-  addOfficeCommand(parent, 'file <run>', "write a run's open payouts to a file for the bank")
+  addOfficeCommand(
+    parent,
+    'file <run>',
+    'write the payouts that have no file yet to one for the bank',
+  )
     .argument('[file]', 'default: payouts-RUN.csv or .xml; - is standard output')
     .option('--sepa <iban>', 'write a SEPA file (pain.001.001.09) that pays from this EEA account')
     .option('--holder <name>', 'with --sepa: whose account it is')
@@ -54,6 +58,8 @@ function addRunCommands(parent: Command): void {
       'although it was fetched; the refusal has the number',
       wholeNumber(1),
     )
+    .option('--of <name>', 'with --again: which file, if the run has several')
+    .option('--replace <name>', 'confirm that the bank will not pay this file, and write a new one')
     .action((id: string, file: string | undefined, flags) =>
       runConnected(flags, async (connection) =>
         (await runs()).saveBankFile(connection, id, { ...flags, file }),
@@ -70,9 +76,10 @@ function addMarkCommands(parent: Command): void {
         (await marks()).list(connection, { ...flags, runId }),
       ),
     )
-  addOfficeCommand(parent, 'paid <id>', 'mark a payout as paid, or all open ones of a run')
+  addOfficeCommand(parent, 'paid <id>', 'mark a payout as paid, or those in the file of a run')
     .requiredOption(...reference)
-    .option('--without-file', 'confirm that it was sent, although nobody has fetched the file')
+    .option('--file <names...>', 'the files that the bank has paid, if the run has had several')
+    .option('--without-file', 'confirm that it was sent, although it is in no file')
     .action((id: string, flags) =>
       runConnected(flags, async (connection) => (await marks()).paid(connection, id, flags)),
     )

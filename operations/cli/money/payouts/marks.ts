@@ -1,17 +1,19 @@
 /** The commands of `./agora payouts` that list payouts, and say what has become of them. */
+import { basename } from 'node:path'
 import { AppError } from '../../../../common/errors.ts'
 import type { PayoutState } from '../../../../common/ledger/payouts.ts'
 import { counted } from '../../../../common/plural.ts'
 import type { ManagedPayoutBody, PayoutMarkedBody } from '../../../../office/api/money/bodies.ts'
-import type { PayingRequest } from '../../../../office/api/money/requests.ts'
+import { getRun } from '../../../../office/work/money/bank-file.ts'
 import * as work from '../../../../office/work/money/payouts.ts'
+import { UsageError } from '../../../../roles/cli/failures.ts'
 import { moneyColumn, printResult, type ShownColumn, say } from '../../../../roles/cli/output.ts'
 import type { ListFlags } from '../../flags.ts'
 import { timeColumn, wordsColumn } from '../../columns.ts'
 import { printList, readList } from '../../print.ts'
 import type { Connection } from '../../connection.ts'
 import { moneyText, payeeColumn, payeeText, sellerIdOf } from '../terms.ts'
-import { countText } from './runs.ts'
+import { countText, sayOpen } from './runs.ts'
 
 const payoutColumns: readonly ShownColumn<ManagedPayoutBody>[] = [
   { title: 'payout', value: ({ id }) => id },
@@ -20,6 +22,7 @@ const payoutColumns: readonly ShownColumn<ManagedPayoutBody>[] = [
   moneyColumn('amount', ({ amount }) => amount),
   { title: 'state', value: ({ state }) => state },
   { title: 'to', value: ({ bank }) => (bank ? `…${bank.number.slice(-4)}` : ''), mayDrop: true },
+  { title: 'file', value: ({ file }) => file ?? '', mayDrop: true },
   wordsColumn('remark', ({ reference, reason }) => reason || reference),
 ]
 
@@ -53,24 +56,32 @@ function namingFlag(detail: string, flag: string): (error: unknown) => never {
   }
 }
 
+type PaidFlags = {
+  readonly reference: string
+  readonly withoutFile?: boolean
+  readonly file?: readonly string[]
+}
+
 /** `id` is that of a payout or of a run. */
-export async function paid(
-  connection: Connection,
-  id: string,
-  flags: PayingRequest,
-): Promise<void> {
+export async function paid(connection: Connection, id: string, flags: PaidFlags): Promise<void> {
   const request = { reference: flags.reference, withoutFile: flags.withoutFile }
   const refused = namingFlag('lacksFetch', '--without-file')
   if (id.includes('-')) {
+    if (flags.file) throw new UsageError('--file goes with a run, not with a single payout.')
     return printMarked(
       connection,
       await work.markPaid(connection.call(), id, request).catch(refused),
     )
   }
-  const done = await work.markRunPaid(connection.call(), id, request).catch(refused)
+  const files = flags.file?.map((path) => basename(path))
+  const done = await work
+    .markRunPaid(connection.call(), id, { ...request, files })
+    .catch(refused)
+    .catch(namingFlag('files', '--file NAME'))
   const { run, marked } = done
   const all = `Run ${run.id} has paid ${countText(connection, run.counts.paid)}.`
   printResult(connection, done, `Marked ${counted(marked, 'payout')} as paid. ${all}`)
+  if (run.counts.open.payouts > 0) sayOpen(connection, await getRun(connection.call(), run.id))
 }
 
 export async function bounced(connection: Connection, id: string, reason: string): Promise<void> {

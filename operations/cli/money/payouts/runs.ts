@@ -1,10 +1,15 @@
 /** The commands of `./agora payouts` about runs and their files. */
 import { createHash } from 'node:crypto'
 import { accessSync, constants, statSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { basename, dirname } from 'node:path'
 import { AppError, messageOf } from '../../../../common/errors.ts'
 import { counted } from '../../../../common/plural.ts'
-import type { BankWarningBody, RunBody, RunMadeBody } from '../../../../office/api/money/bodies.ts'
+import type {
+  BankWarningBody,
+  RunBody,
+  RunDetailBody,
+  RunMadeBody,
+} from '../../../../office/api/money/bodies.ts'
 import type { OwnAccount } from '../../../../office/api/money/requests.ts'
 import { sepaObstacleTexts, warningTexts } from '../../../../office/api/money/words.ts'
 import { fetchBankFile, getRun } from '../../../../office/work/money/bank-file.ts'
@@ -89,9 +94,19 @@ function sayWarnings(warnings: readonly BankWarningBody[]): void {
   }
 }
 
+/** What is left to do for the payouts of a run that are open. */
+export function sayOpen(connection: Connection, { run, files, unfiled }: RunDetailBody): void {
+  for (const { name, open } of files.filter(({ open }) => open.payouts > 0)) {
+    say(`Still open in ${name}: ${countText(connection, open)}.`)
+  }
+  if (unfiled.payouts === 0) return
+  const next = stateOf(run) === 'open' ? ` For the bank: ./agora payouts file ${run.id}` : ''
+  say(`Still open, and in no file: ${countText(connection, unfiled)}.${next}`)
+}
+
 export async function show(connection: Connection, id: string): Promise<void> {
   const found = await getRun(connection.call(), id)
-  const { run, fetches } = found
+  const { run, fetches, files, unfiled } = found
   const counts = Object.entries(run.counts).filter(([, { payouts }]) => payouts > 0)
   const fields = describeFields({
     run: run.id,
@@ -99,6 +114,13 @@ export async function show(connection: Connection, id: string): Promise<void> {
     state: stateOf(run),
     ...(run.minimum.amount > 1 && { minimum: moneyText(connection, run.minimum) }),
     ...Object.fromEntries(counts.map(([state, count]) => [state, countText(connection, count)])),
+    ...Object.fromEntries(
+      files.map(({ name, total, open }) => [
+        name,
+        `${countText(connection, total)}, ${open.payouts} open`,
+      ]),
+    ),
+    ...(unfiled.payouts > 0 && { 'in no file': countText(connection, unfiled) }),
     file: fetches.length > 0 ? fetchesText(run.id, fetches) : 'The record has no fetch.',
   })
   printResult(connection, found, fields)
@@ -113,13 +135,16 @@ function requireRoomAt(path: string): void {
     if (about?.isFile() || about?.isDirectory()) throw new Error('It exists already.')
     if (about === undefined) accessSync(dirname(path), constants.W_OK)
   } catch (error) {
-    throw new UsageError(`Cannot write ${path}. ${messageOf(error)}`)
+    // An AppError, so that the fetch is taken out of the audit log again.
+    throw new AppError('INVALID_ARGUMENT', { message: `Cannot write ${path}. ${messageOf(error)}` })
   }
 }
 
 type FileFlags = {
   readonly file: string | undefined
   readonly again?: number
+  readonly of?: string
+  readonly replace?: string
   readonly sepa?: string
   readonly holder?: string
   readonly bic?: string
@@ -131,11 +156,16 @@ function ownAccountIn({ sepa: iban, holder, bic }: FileFlags): OwnAccount | unde
   throw new UsageError('A SEPA file needs the account that pays: --sepa IBAN --holder NAME')
 }
 
-function askingAgain(error: unknown): never {
-  if (!(error instanceof AppError) || error.details.lastFetch === undefined) throw error
-  const flag = `--again ${error.details.lastFetch} (the number of the latest fetch in the record)`
-  const message = `${error.message}\nTo confirm, add: ${flag}`
-  throw new AppError(error.code, { message })
+/** For `catch`: names the flag that answers a refusal. */
+function namingAnswer(error: unknown): never {
+  if (!(error instanceof AppError)) throw error
+  const { lastFetch, replaces, files } = error.details
+  const flag =
+    (lastFetch && `--again ${lastFetch} (the number of the latest fetch in the record)`) ||
+    (replaces && '--replace NAME') ||
+    (files && '--of NAME')
+  if (!flag) throw error
+  throw new AppError(error.code, { message: `${error.message}\nTo confirm, add: ${flag}` })
 }
 
 export async function saveBankFile(
@@ -144,16 +174,22 @@ export async function saveBankFile(
   flags: FileFlags,
 ): Promise<void> {
   const sepa = ownAccountIn(flags)
-  const usual = `payouts-${id.toUpperCase()}.${sepa ? 'xml' : 'csv'}`
-  const { file = usual, again: lastFetch } = flags
-  if (file === '') throw new UsageError('The name of the file is empty.')
-  if (file === '-' && connection.json)
+  const { file: given, again: lastFetch } = flags
+  if (given === '') throw new UsageError('The name of the file is empty.')
+  if (given === '-' && connection.json)
     throw new UsageError(`The file is ${sepa ? 'XML' : 'CSV'}. With --json, name it.`)
-  if (file !== '-') requireRoomAt(file)
-  const restFile = `${(file === '-' ? usual : file).replace(/\.xml$/i, '')}-rest.csv`
-  if (sepa) requireRoomAt(restFile)
-  const fetching = fetchBankFile(connection.call(), id, { lastFetch, sepa })
-  const { text, rest, ...fields } = await fetching.catch(askingAgain)
+  const path = given === '-' ? undefined : given
+  if (path !== undefined) requireRoomAt(path)
+  const restPath = (name: string): string => `${(path ?? name).replace(/\.xml$/i, '')}-rest.csv`
+  const requireRoom = ([name = '', rest]: readonly string[]): void => {
+    if (given === undefined) requireRoomAt(name)
+    if (rest !== undefined) requireRoomAt(restPath(name))
+  }
+  const [of, replaces] = [flags.of, flags.replace].map((name) => name && basename(name))
+  const request = { lastFetch, sepa, file: of, replaces }
+  const fetching = fetchBankFile(connection.call(), id, request, requireRoom)
+  const { text, rest, ...fields } = await fetching.catch(namingAnswer)
+  const [file, restFile] = [given ?? fields.name, restPath(fields.name)]
   // First, so that no SEPA file is ever there without it.
   if (rest) saveFile(restFile, rest.text)
   if (file === '-') writeFileContent(text)
@@ -172,7 +208,9 @@ export async function saveBankFile(
     say(`Pay the rest in another way: ${restFile} has ${countText(connection, rest)}.`)
   }
   sayWarnings(fields.warnings)
-  say(
-    `Give ${rest ? 'each' : 'it'} to the bank once, and keep it. Then: ./agora payouts paid ${id} --reference TEXT`,
-  )
+  if (replaces) say(`Destroy every copy of ${replaces}.`)
+  say(`Give ${rest ? 'each' : 'it'} to the bank once, and keep it. When the bank has paid:`)
+  for (const { name } of rest ? [fields, rest] : [fields]) {
+    say(`  ./agora payouts paid ${id} --reference TEXT --file ${name}`)
+  }
 }

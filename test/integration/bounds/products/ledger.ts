@@ -1,7 +1,7 @@
 /** Sellers' money: a run over all sellers, and all payouts of one. */
 import { expect } from 'vitest'
 import { NOTE_LENGTH_MAX } from '../../../../common/ledger/entries.ts'
-import { HOLDER_LENGTH_MAX, legalLimits } from '../../../../common/ledger/payouts.ts'
+import { HOLDER_LENGTH_MAX, legalLimits, MOVES_MAX } from '../../../../common/ledger/payouts.ts'
 import { AMOUNT_MAX } from '../../../../common/money.ts'
 import { lockCounter } from '../../../../db-products/ledger/restored.ts'
 import { balances, payouts } from '../../../../db-products/ledger/tables.ts'
@@ -66,6 +66,13 @@ export const ledgerStory = story({
     })
     await group.prepare('noteFetch', ...Array.from({ length: 100 }, (_, at) => fetchOf(at + 1)))
     await group.check('small', 'noteFetch', fetchOf(101))
+    const file = `payouts-${run.runId}-file123456789.xml`
+    const moves = Array.from({ length: MOVES_MAX }, (_, at) => ({
+      sellerId: sellerId + at,
+      from: '',
+      to: file,
+    }))
+    await group.check('medium', 'noteFetch', { ...fetchOf(102), files: [file, file], moves })
     await group.check('small', 'markPayout', { ...run, sellerId, state: 'bounced', note })
     await group.alter('INSERT INTO state.counters VALUES ($1, 1)', [lockCounter])
     const lost = { runId: '0'.repeat(10), sellerId, amount, reference: note }

@@ -1,0 +1,213 @@
+/** The office's bank files, on two products groups. Each call is that of another request. */
+import { expect, it } from 'vitest'
+import { AppError } from '../../../common/errors.ts'
+import { routeProducts } from '../../../db-products/groups/router.ts'
+import { fakeRecord } from '../../../office/work/audit-log.fixture.ts'
+import { withAuditLog } from '../../../office/work/audit-log.ts'
+import { fetchBankFile, getRun } from '../../../office/work/money/bank-file.ts'
+import { fetching } from '../../../office/work/money/fetches.ts'
+import * as payouts from '../../../office/work/money/payouts.ts'
+import { commandLineCall, type Office } from '../../../office/work/office.ts'
+import { silent } from '../../../platform/testing/log.ts'
+import { bank, type Group } from './group.ts'
+
+const id = 'RUN0000001'
+const [xml, csv, rest] = [`payouts-${id}.xml`, `payouts-${id}.csv`, `payouts-${id}-rest.csv`]
+const second = (extension: string): string => `payouts-${id}-file2.${extension}`
+const sepa = { holder: 'Riverside', iban: 'DE89370400440532013000' }
+const reference = 'Transfer 1'
+const swiss = { ...bank, number: 'CH9300762011623852957' }
+
+/** What a gRPC message has for the fields that a caller leaves out. */
+const unset = {
+  isUnclear: false,
+  referenceStart: '',
+  runId: '',
+  runIds: [],
+  state: '',
+  cursor: '',
+  limit: 0,
+}
+
+const sellersIn = (text = ''): number[] => [
+  ...new Set([...text.matchAll(/RUN0000001-(\d+)/g)].map(([, seller]) => Number(seller))),
+]
+
+export function fileTests(open: (options?: object) => Promise<Group>): void {
+  /** Odd sellers are in the first group. SEPA cannot pay seller 4. */
+  async function newRun(options = {}) {
+    const groups = [await open(options), await open({ ...options, number: 2 })] as const
+    const homeOf = (sellerId: number): Group => groups[sellerId % 2 ? 0 : 1]
+    for (const sellerId of [1, 2, 3, 4]) {
+      const { calls } = homeOf(sellerId)
+      await calls.setBankAccount({ sellerId, bank: sellerId === 4 ? swiss : bank })
+      await calls.adjustBalance({ sellerId, amount: sellerId * 1_001, note: 'The fair' })
+    }
+    for (const { calls } of groups) await calls.advanceRun({ runId: id, groups: 2, minimum: 1 })
+    const hooks = { before: async (_call: string, _group: number): Promise<unknown> => undefined }
+    const productGroups = groups.map(({ calls }, at) =>
+      Object.fromEntries(
+        Object.entries(calls).map(([name, one]) => [
+          name,
+          async (request: object) => {
+            await hooks.before(name, at)
+            return await inTurn(() => one({ ...unset, ...request } as never))
+          },
+        ]),
+      ),
+    )
+    const products = {
+      ...routeProducts(productGroups as never, async () => 1),
+      markPayout: (request: { sellerId: number }) =>
+        productGroups[request.sellerId % 2 ? 0 : 1]?.markPayout?.(request),
+    }
+    const config = { currency: 'EUR', currencyDecimals: 2, paymentProvider: 'mock' }
+    const office = { config, logger: silent, customers: fakeRecord(), products, productGroups }
+    const call = () => commandLineCall(office as unknown as Office)
+    const listed = async () =>
+      (await payouts.listPayouts(call(), { runId: id })).items.sort(
+        (a, b) => a.sellerId - b.sellerId,
+      )
+    return {
+      groups,
+      hooks,
+      call,
+      files: async () => (await listed()).map(({ file }) => file),
+      lastFetch: async () => (await getRun(call(), id)).fetches[0]?.serial,
+      async mailed(): Promise<number[]> {
+        const text = "SELECT account_id FROM state.mails WHERE cause ->> 'kind' = 'payout'"
+        const found = await Promise.all(groups.map(({ client }) => client.query(text)))
+        return found.flatMap(({ rows }) => rows.map((row) => Number(row.account_id))).sort()
+      },
+    }
+  }
+
+  it('what SEPA leaves out stays open, and the next file has only that [M11]', async () => {
+    const { call, files, mailed } = await newRun()
+    const first = await fetchBankFile(call(), id, { sepa, withoutRest: true })
+    expect([first.name, sellersIn(first.text), first.rest]).toEqual([xml, [1, 2, 3], null])
+    expect(await files()).toEqual([xml, xml, xml, null])
+    expect(await getRun(call(), id)).toMatchObject({
+      files: [{ name: xml, open: { payouts: 3, amount: { amount: 6_006 } } }],
+      unfiled: {
+        amount: { amount: 4_004 },
+        reasons: [{ payoutId: `${id}-4`, why: 'outside_eea' }],
+      },
+    })
+    const paid = await payouts.markRunPaid(call(), id, { reference, withoutFile: true })
+    expect([paid.marked, await mailed()]).toEqual([3, [1, 2, 3]])
+    await expect(payouts.markPaid(call(), `${id}-4`, { reference })).rejects.toThrow(
+      'in no bank file',
+    )
+
+    const next = await fetchBankFile(call(), id)
+    expect([next.name, sellersIn(next.text), next.amount.amount]).toEqual([
+      second('csv'),
+      [4],
+      4_004,
+    ])
+    await expect(payouts.markRunPaid(call(), id, { reference })).rejects.toThrow('Say which')
+    const { run } = await payouts.markRunPaid(call(), id, { reference, files: [next.name] })
+    expect([run.counts.paid.amount.amount, await mailed()]).toEqual([10_010, [1, 2, 3, 4]])
+  })
+
+  it('the rest of a SEPA file is a file of its own, also when it is fetched again [M11]', async () => {
+    const { call, files, lastFetch, mailed } = await newRun()
+    const first = await fetchBankFile(call(), id, { sepa })
+    expect(await files()).toEqual([xml, xml, xml, rest])
+    await expect(payouts.markRunPaid(call(), id, { reference })).rejects.toThrow('Say which')
+    await expect(fetchBankFile(call(), id)).rejects.toThrow('Confirm that you need it again')
+    const copy = await fetchBankFile(call(), id, { lastFetch: await lastFetch() })
+    expect([copy.name, copy.text]).toEqual([rest, first.rest?.text])
+    expect(await fetchBankFile(call(), id, { sepa, lastFetch: await lastFetch() })).toEqual(first)
+    await payouts.markRunPaid(call(), id, { reference, files: [xml] })
+    expect(await mailed()).toEqual([1, 2, 3])
+  })
+
+  it('a payout gets into another format only if its file is replaced [M11]', async () => {
+    const { call, files, lastFetch, mailed } = await newRun()
+    await fetchBankFile(call(), id)
+    for (const more of [{}, { file: csv }]) {
+      const asSepa = fetchBankFile(call(), id, { sepa, lastFetch: await lastFetch(), ...more })
+      await expect(asSepa).rejects.toThrow('could pay them twice')
+    }
+    await payouts.markBounced(call(), `${id}-1`, { reason: 'The account is closed.' })
+    const replacing = [call(), id, { sepa, withoutRest: true, replaces: csv }] as const
+    const file = await fetchBankFile(...replacing)
+    expect([file.name, sellersIn(file.text)]).toEqual([second('xml'), [2, 3]])
+    expect(file.text).toContain(`<MsgId>${id}-file2</MsgId>`)
+    expect(await fetchBankFile(...replacing)).toEqual(file)
+    await expect(fetchBankFile(call(), id, { replaces: csv })).rejects.toThrow('No open payout')
+    expect(await files()).toEqual([csv, file.name, file.name, null])
+    await payouts.markRunPaid(call(), id, { reference, files: [csv] })
+    expect(await mailed()).toEqual([])
+
+    const cancel = (seller: number) =>
+      payouts.cancelPayout(call(), `${id}-${seller}`, { reason: 'No.' })
+    await expect(cancel(2)).rejects.toThrow(`is in ${file.name}`)
+    expect((await cancel(4)).isChanged).toBe(true)
+  })
+
+  it('a fetch that has reached only one group is finished by its repeat [M11]', async () => {
+    const { call, files, hooks } = await newRun()
+    hooks.before = async (name, group) => {
+      if (name === 'noteFetch' && group === 1) throw new AppError('UNAVAILABLE')
+    }
+    const first = call()
+    await expect(fetchBankFile(first, id)).rejects.toMatchObject({ code: 'UNAVAILABLE' })
+    hooks.before = async () => undefined
+    expect(await files()).toEqual([csv, null, csv, null])
+    await expect(fetchBankFile(call(), id)).rejects.toThrow('was fetched')
+    expect(sellersIn((await fetchBankFile(first, id)).text)).toEqual([1, 2, 3, 4])
+  })
+
+  it('a payout whose file is replaced meanwhile is not marked with the old one [M11]', async () => {
+    const { call, hooks, mailed } = await newRun()
+    await fetchBankFile(call(), id)
+    let replacing: Promise<unknown> | undefined
+    hooks.before = async (name) => {
+      if (name !== 'markPayout') return
+      replacing ??= fetchBankFile(call(), id, { replaces: csv })
+      await replacing
+    }
+    expect((await payouts.markRunPaid(call(), id, { reference })).marked).toBe(0)
+    expect(await mailed()).toEqual([])
+  })
+
+  it('after a restore, only the payouts of a known file are marked together [M11, M13]', async () => {
+    const { call, groups, mailed } = await newRun()
+    await fetchBankFile(call(), id, { sepa, withoutRest: true })
+    for (const group of groups) await group.restore()
+    await payouts.markRunPaid(call(), id, { reference })
+    expect(await mailed()).toEqual([1, 2, 3])
+  })
+
+  it('a fetch of 0.5.0 counts as two files if SEPA would have left some out [M11]', async () => {
+    const { call, files, groups, mailed } = await newRun({ version: 24 })
+    await withAuditLog(call(), { action: fetching, subject: `run ${id}` }, async () => undefined)
+    for (const group of groups) {
+      await group.apply({ type: 'noteFetch', runId: id, serial: 1, operator: '', lastFetch: 0 })
+      await group.upgrade()
+    }
+    const [main, left] = [`payouts-${id}`, `payouts-${id}-rest`]
+    expect(await files()).toEqual([main, main, main, left])
+    await expect(payouts.markRunPaid(call(), id, { reference })).rejects.toThrow('Say which')
+    await expect(fetchBankFile(call(), id, { lastFetch: 1 })).rejects.toThrow('pay them twice')
+    await payouts.markRunPaid(call(), id, { reference, files: [main] })
+    const file = await fetchBankFile(call(), id, { replaces: left })
+    expect([file.name, sellersIn(file.text), await mailed()]).toEqual([
+      second('csv'),
+      [4],
+      [1, 2, 3],
+    ])
+  })
+}
+
+let turn: Promise<unknown> = Promise.resolve()
+
+/** These groups have no log, so they take one call at a time. */
+function inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+  const result = turn.then(work)
+  turn = result.catch(() => undefined)
+  return result
+}
