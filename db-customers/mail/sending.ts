@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
-import type { MailKind } from '../../common/office/mail.ts'
+import type { MailCause, MailKind } from '../../common/office/mail.ts'
 import { LOCKED_PASSWORD } from '../../common/office/standing.ts'
 import {
   cutPage,
@@ -41,7 +41,7 @@ const keptMail = z.object({
 
 const wholeNumber = integer(0, Number.MAX_SAFE_INTEGER)
 
-/** The sender copes with a kind that it does not know. */
+/** The sender copes with a kind that it does not know. A missing field does not compile. */
 const mailCause = z.object({
   kind: field.ascii(1, 40).transform((kind) => kind as MailKind),
   about: field.text(0, 200),
@@ -49,7 +49,8 @@ const mailCause = z.object({
   lines: z.array(z.object({ itemId: field.ascii(1, 100), quantity: wholeNumber })).max(100),
   by: field.ascii(0, 40),
   text: z.string().max(2_000),
-})
+  amount: wholeNumber.exactOptional(),
+} satisfies Record<keyof MailCause, z.ZodType>)
 
 const trimOutboxSql = 'DELETE FROM state.outbox WHERE serial <= $1'
 

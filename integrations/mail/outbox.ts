@@ -3,11 +3,25 @@
  * addresses and links that the customers group must not read.
  */
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
-import type { MailCause } from '../../common/office/mail.ts'
+import type { CustomersClient } from '../../db-customers/api.ts'
 import { seal, unseal } from '../../platform/secrets/seal.ts'
 
-/** Without its `amount`, a mail still reads right. */
-export type KeptCause = Omit<Required<MailCause>, 'kind' | 'amount'> & { readonly kind: string }
+type Mail = Awaited<ReturnType<CustomersClient['listMails']>>['mails'][number]
+
+/** A cause as the groups list it. */
+export type KeptCause = Omit<Mail, keyof Delivery>
+
+/** What a due mail has besides its cause. */
+type Delivery = Pick<
+  Mail,
+  'id' | 'role' | 'accountId' | 'causedAtMs' | 'attempts' | 'dueAtMs' | 'problem'
+>
+
+/** It names what it leaves out, so a new field of a cause is kept without a change here. */
+export function causeOf(mail: Mail): KeptCause {
+  const { id, role, accountId, causedAtMs, attempts, dueAtMs, problem, ...cause } = mail
+  return cause
+}
 
 export type KeptMail = {
   readonly to: string

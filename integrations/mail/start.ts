@@ -15,7 +15,7 @@ import { linkOrigins, type MailConfig, mailWarnings, type SmtpServer } from './c
 import { withAddress } from './letters/address.ts'
 import type { Sources } from './letters/content.ts'
 import { type WrittenLetter, writeLetter } from './letters/write.ts'
-import { type KeptCause, sealKeptMail } from './outbox.ts'
+import { causeOf, sealKeptMail } from './outbox.ts'
 import type { Addressed, Contact, Mail, MailGroup, Ports } from './sender/ports.ts'
 import { type Sender, startSender, type Turn } from './sender/sender.ts'
 import { CALL_TIMEOUT_MS } from './sender/timing.ts'
@@ -119,10 +119,6 @@ function mailsOf(name: string, group: Pick<Customers, 'listMails' | 'settleMails
     settle: (settlement) =>
       group.settleMails({ context: unkeyedContext(), ...settlement }, withDeadline()),
   }
-}
-
-const causeOf = ({ kind, about, number, lines, by, text }: Mail): KeptCause => {
-  return { kind, about, number, lines, by, text }
 }
 
 const accountOf = ({ role, accountId: id }: Mail) =>

@@ -141,11 +141,9 @@ export async function resendMail(
         'This mail was given up before an upgrade or a change of the cluster secret, and cannot be written again.'
       throw new AppError('MAIL_NOT_FOUND', { message })
     }
-    const fields = {
-      context: context('resend'),
-      messageId,
-      cause: { ...cause, lines: [...cause.lines] },
-    }
-    await customers.resendMail(fields, call.withDeadline())
+    await customers.resendMail(
+      { context: context('resend'), messageId, cause },
+      call.withDeadline(),
+    )
   })
 }

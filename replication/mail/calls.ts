@@ -80,7 +80,7 @@ async function settle(
 }
 
 function mailMessage(mail: MailRow) {
-  const { kind, about, number = 0, lines = [], by = '', text = '', amount } = mail.cause
+  const { kind, about, number = 0, lines = [], by = '', text = '', ...others } = mail.cause
   return {
     id: mail.id,
     role: mail.role,
@@ -95,6 +95,6 @@ function mailMessage(mail: MailRow) {
     lines: [...lines],
     by,
     text,
-    ...(amount !== undefined && { amount }),
+    ...others,
   }
 }

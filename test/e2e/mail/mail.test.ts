@@ -228,6 +228,20 @@ it('a refused address is given up until the operator resends, and one that hangs
   expect((await readOutbox(cluster)).filter(({ isGivenUp }) => isGivenUp)).toEqual([])
 })
 
+it('an email that is sent again still names its refund [Z3]', async () => {
+  const [other, full] = [await newBuyer(cluster.report), 'full@buyers.example']
+  await confirm(other, full, mailbox.waitFor)
+  const { id } = await order('Never sent', 1, other)
+  await mailbox.waitFor(full, 'Never sent')
+  mailbox.answer = (_, to) => (to === full ? unknownUser : undefined)
+  await seller.cancelOrder(id, { reason: 'Sold out.' })
+  const givenUp = await inOutbox(full, 'ancelled')
+  expect(givenUp.text).toMatch(/\d\.\d\d USD/)
+  mailbox.answer = () => undefined
+  expect(await command(cluster, 'mail', 'resend', '--all')).toMatchObject({ status: 0 })
+  expect((await mailbox.waitFor(full, 'ancelled')).text).toBe(givenUp.text)
+})
+
 it('a buyer who enters an address after paying gets the mail of the purchase [Z1]', async () => {
   const [late, email] = [await newBuyer(cluster.report), 'late@buyers.example']
   const { id, some } = await order('Bought first', 2, late)
