@@ -35,6 +35,8 @@ export function createCustomersClient(options: GroupClientOptions): CustomersCli
 /** Which requests wait for the group's upgrade. */
 const since: Since<CustomersDefinition> = {
   ResetPassword: ({ cardLast4 }) => (cardLast4 ? codesSinceVersion : 0),
+  ResendMail: ({ cause }) => (cause?.amount === undefined ? 0 : 31),
+  CheckPicturePage: () => 31,
 }
 
 export function customersDefinition(): CustomersDefinition {

@@ -38,6 +38,7 @@ import { sessionQueries } from './sessions/queries.ts'
 import { settingsCalls } from './settings/calls.ts'
 import { shopCalls } from './shops/calls.ts'
 import { lookAlikeQueries } from './shops/look-alikes.ts'
+import { oldLogoCalls } from './shops/old-logos.ts'
 import { shopQueries } from './shops/queries.ts'
 
 export const customersCalls = {
@@ -70,6 +71,7 @@ export const customersCalls = {
   ...sendingCalls,
   ...reportCalls,
   ...shopCalls,
+  ...oldLogoCalls,
   ...shopQueries,
   ...lookAlikeQueries,
   ...settingsCalls,

@@ -38,6 +38,7 @@ import { hidingCalls } from './office/calls.ts'
 import { managedItemQueries } from './office/items.ts'
 import { managedOrderQueries } from './office/orders.ts'
 import { orderQueries } from './orders/queries.ts'
+import { oldPictureCalls } from './office/old-pictures.ts'
 import { pictureBackupCalls } from './pictures/backup-calls.ts'
 import { bucketCalls } from './pictures/bucket-calls.ts'
 import { pictureCalls } from './pictures/calls.ts'
@@ -81,6 +82,7 @@ export const productsCalls = {
   ...renewalQueries,
   ...sitemapQueries,
   ...pictureCalls,
+  ...oldPictureCalls,
   ...bucketCalls,
   ...pictureBackupCalls,
   ...searchCalls,
