@@ -14,6 +14,7 @@ import { readRecipients } from '../roles/server/order-bodies.ts'
 import { createShopApp, openShopProcess, serveShop } from '../roles/server/process.ts'
 import { buyerConfig, invalidRulesNote, mailServerProblem } from './config.ts'
 import { eraseDeletedAccounts } from './deletion/loop.ts'
+import { cleanOldPictures } from './pictures/clean.ts'
 import { watchAvailability } from './purchase/availability.ts'
 import { hasDied } from './purchase/repeats.ts'
 import { createBoughtTogether } from './purchase/bought-together.ts'
@@ -135,6 +136,7 @@ const recovery = startRecovery({
   onError: (error) => logger.error({ err: error }, 'stalled purchases cannot be listed'),
 })
 void eraseDeletedAccounts(shop, turn, stopping.signal)
+void cleanOldPictures(shop, turn, stopping.signal)
 if (providers.stripe && config.stripe) {
   const onError = (error: unknown): void =>
     logger.warn({ err: error }, 'the books may lack a dispute, a refund or a fee at Stripe')

@@ -8,7 +8,7 @@ import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { query } from '../declare.ts'
 import type { Lineage__Output } from '../gen/index.ts'
 
-const restoreCounter = 'restored at'
+export const restoreCounter = 'restored at'
 const foundingCounter = 'founded at'
 
 /** A count would repeat if one backup is restored twice. */

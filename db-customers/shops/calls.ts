@@ -80,17 +80,25 @@ export const shopCalls = {
     shape: z.object({ sellerId: field.accountId, logo: logo.nullable() }),
     async apply({ sellerId: seller_id, logo }, tables) {
       if ((await findSeller(seller_id, tables)) === undefined) return succeed({})
-      if (logo === null) tables.remove(shopLogos, { seller_id })
-      else {
-        const { hash, type, base64 } = logo
-        tables.put(shopLogos, { seller_id, hash, type, bytes: Buffer.from(base64, 'base64') })
-      }
-      const shop = await findShop(seller_id, tables)
-      await putShop({ ...shop, page: changed(shop.page, { logoHash: logo?.hash ?? '' }) }, tables)
+      await putShopLogo(seller_id, logo, tables)
       return succeed({})
     },
     reply: (_, replayed) => ({ replayed }),
   }),
+}
+
+export async function putShopLogo(
+  seller_id: number,
+  picture: { readonly hash: string; readonly type: string; readonly base64: string } | null,
+  tables: TableSession,
+): Promise<void> {
+  if (picture === null) tables.remove(shopLogos, { seller_id })
+  else {
+    const { hash, type, base64 } = picture
+    tables.put(shopLogos, { seller_id, hash, type, bytes: Buffer.from(base64, 'base64') })
+  }
+  const shop = await findShop(seller_id, tables)
+  await putShop({ ...shop, page: changed(shop.page, { logoHash: picture?.hash ?? '' }) }, tables)
 }
 
 async function changeShop(

@@ -160,7 +160,7 @@ export const pictureCalls = {
  * It goes by the hash, so it keeps whatever the seller has changed meanwhile. The version rises, so
  * that a form which still names the old picture is refused.
  */
-async function replacePicture(
+export async function replacePicture(
   { item: reference, hash, picture }: z.output<typeof replacement>,
   tables: TableSession,
 ): Promise<Outcome<{ isReplaced: boolean }>> {

@@ -1,10 +1,16 @@
-/** Payouts after a restore that has lost a run. */
+/** Payouts after a restore that has lost a run, and the pictures of an old backup. */
+import { createHash } from 'node:crypto'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { photo, secret } from '../../../common/metadata/photo.fixture.ts'
+import { operatorCluster } from '../../../operations/cluster/cluster.ts'
+import { newWrite, withDeadline, withOffice } from '../../../operations/cluster/office/calls.ts'
 import { usd } from '../../../operations/demo/people.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
+import { eventually } from '../../../platform/until.ts'
+import { cleanPathOf, storeAsItIs } from '../../picture-server.ts'
 import { expectNoDifferences } from '../audit.ts'
-import { codeOf } from '../rules/asking.ts'
+import { codeOf, putUp } from '../rules/asking.ts'
 import { commandsOf, fileWith, refused } from './commands.ts'
 import type { OfficeMarket } from './fixture.ts'
 import { newPayee, reference } from './payees.ts'
@@ -16,10 +22,37 @@ export function restoreRules(
 ) {
   const { run, said } = commandsOf(market)
 
+  let photos: { readonly path: string; readonly clean: string }[] = []
+
+  /** As 0.5.0 has stored them: an item's, a shop's logo, and the marketplace's. */
+  async function storePhotos({ id: sellerId, client }: Awaited<ReturnType<typeof newPayee>>) {
+    const [ofItem, ofShop, own] = [
+      await photo(),
+      await photo({ orientation: 3 }),
+      await photo({ orientation: 8 }),
+    ]
+    await storeAsItIs(market().report, await putUp(client), ofItem)
+    await withOffice(operatorCluster(market().report.dataDir), async ({ customers }) => {
+      const [logo, picture] = [
+        { type: 'image/jpeg', bytes: ofShop },
+        { type: 'image/jpeg', bytes: own },
+      ]
+      await customers.setShopLogo({ context: newWrite(), sellerId, logo }, withDeadline())
+      await customers.setLogo({ context: newWrite(), logo: picture }, withDeadline())
+      await customers.changeFrontPage({ context: newWrite(), picture }, withDeadline())
+    })
+    photos = [ofItem, ofShop, own].map((file) => {
+      const folder = file === ofItem ? 'pictures' : 'logos'
+      const path = `/${folder}/${createHash('sha256').update(file).digest('hex')}`
+      return { path, clean: cleanPathOf(file).replace('pictures', folder) }
+    })
+  }
+
   it('payouts are locked until the lost ones are entered [M13]', async () => {
     const early = await newPayee(market(), 300)
     const older = (await market().first.makeRun({})).run.id
     const [one, other] = [await newPayee(market(), 123_450), await newPayee(market(), 700)]
+    await storePhotos(early)
     const backup = join(temporaryFolder(), 'backup.gz')
     expect(await market().agoraMeanwhile(['backup', backup])).toMatchObject({ status: 0 })
     const late = await newPayee(market(), 50)
@@ -65,5 +98,16 @@ export function restoreRules(
     await first.markPayoutPaid(doubtful, { reference })
     expect(await first.getPayoutLock()).toMatchObject({ isLocked: false, runsInDoubt: [] })
     await expectNoDifferences(market())
+  })
+
+  it('the pictures of the backup lose their metadata without a command [I14]', async () => {
+    const get = (path: string) => fetch(`${market().report.buyers[0]}${path}`)
+    expect(photos).toHaveLength(3)
+    for (const { path, clean } of photos) {
+      await eventually(async () => expect((await get(clean)).status).toBe(200))
+      expect(await (await get(clean)).text()).not.toContain(secret)
+      await eventually(async () => expect((await get(path)).status).toBe(404))
+    }
+    expect(await said('items', 'clean-pictures', '--dry-run')).toBe('No picture has metadata.\n')
   })
 }

@@ -7,7 +7,9 @@ import { scratchPostgres } from '../postgres/postgres-fixture.ts'
 import { claimTests } from './claims.ts'
 import { clockTests } from './clocks.ts'
 import { debtTests } from './debts.ts'
+import { fileTests } from './files.ts'
 import { HOLD_MS, openGroup } from './group.ts'
+import { oldPictureTests } from './old-pictures.ts'
 import { payoutTests } from './payouts.ts'
 import { pickupTests } from './pickups.ts'
 import { releaseTests } from './release.ts'
@@ -18,6 +20,8 @@ const postgres = scratchPostgres()
 const legal = { name: 'Mugs Ltd', addressLines: ['1 Kiln Lane'], taxId: '', taxPpm: 190_000 }
 
 describe('payouts', () => payoutTests((options) => openGroup(postgres(), options)))
+describe('bank files', () => fileTests((options) => openGroup(postgres(), options)))
+describe('old pictures', () => oldPictureTests((options) => openGroup(postgres(), options)))
 describe('claims', () => claimTests((options) => openGroup(postgres(), options)))
 describe('a pickup that waits', () => pickupTests((options) => openGroup(postgres(), options)))
 describe('beside the latest release', () => releaseTests(postgres))

@@ -1,6 +1,7 @@
 /** Shops on a real PostgreSQL: their largest changes, their erasure, and a long directory. */
 import { describe, expect, test } from 'vitest'
 import { IdSet } from '../../../../common/id-set.ts'
+import { photo } from '../../../../common/metadata/photo.fixture.ts'
 import { RENAMES_MAX, SHOP_LOGO_MAX_BYTES, shopTextLimits } from '../../../../common/shops.ts'
 import { NAME_LENGTH_MAX } from '../../../../common/unicode.ts'
 import { customersApplication } from '../../../../db-customers/application.ts'
@@ -17,7 +18,7 @@ import { longestEmail, newAccount, story } from './people.ts'
 
 export const shopStory = story({
   name: 'a shop',
-  commands: ['changeShop', 'setShopLogo'] as const,
+  commands: ['changeShop', 'setShopLogo', 'cleanPicture', 'endPicturePage'] as const,
   async run(group) {
     await group.prepare('createAccount', { ...newAccount(), role: 'SELLER' })
     const rename = () => ({ sellerId: 1, name: text(NAME_LENGTH_MAX), page: null })
@@ -28,6 +29,10 @@ export const shopStory = story({
     await group.check('small', 'changeShop', { ...rename(), page })
     const logo = { type: 'image/png', bytes: bytes(SHOP_LOGO_MAX_BYTES) }
     await group.check('small', 'setShopLogo', { sellerId: 1, logo })
+    const old = { type: 'image/jpeg', bytes: Buffer.concat([await photo()], SHOP_LOGO_MAX_BYTES) }
+    await group.prepare('setShopLogo', { sellerId: 1, logo: old })
+    await group.check('small', 'cleanPicture', { owner: '1', ...old })
+    await group.check('small', 'endPicturePage', { after: 0, next: 0 })
   },
 })
 

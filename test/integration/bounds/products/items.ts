@@ -8,6 +8,7 @@ import {
   PICTURES_MAX,
   VARIANTS_MAX,
 } from '../../../../common/listings.ts'
+import { photo } from '../../../../common/metadata/photo.fixture.ts'
 import { REASON_LENGTH_MAX } from '../../../../common/office/standing.ts'
 import { PICTURE_MAX_BYTES } from '../../../../common/pictures.ts'
 import { storeLimits } from '../../../../common/stores.ts'
@@ -57,6 +58,7 @@ export const listingStory = story({
   commands: [
     ...['createItem', 'editItem', 'changePrice', 'changeUnits'],
     ...['setPicture', 'addPicture', 'replacePicture', 'removePicture', 'setItemHidden'],
+    ...['cleanPicture', 'endPicturePage'],
   ] as const,
   async run(group) {
     const handle = text(HANDLE_LENGTH_MAX)
@@ -76,6 +78,10 @@ export const listingStory = story({
     await group.check('large', 'setPicture', first)
     const hash = createHash('sha256').update(first.picture.bytes).digest('hex')
     await group.check('large', 'replacePicture', { ...upload(PICTURE_MAX_BYTES), hash })
+    const old = { type: 'image/jpeg', bytes: Buffer.concat([await photo()], PICTURE_MAX_BYTES) }
+    await group.prepare('setPicture', { ...own, picture: old })
+    await group.check('large', 'cleanPicture', { owner: idOf(1), ...old })
+    await group.check('small', 'endPicturePage', { after: 0, next: 0 })
     await group.check('medium', 'changePrice', { ...own, price: usd(98) })
     await group.check('large', 'editItem', { ...own, edit: editOf(1) })
     await group.checkTime('medium', 1_000, 'SELECT FROM state.shelves WHERE position = 1')
