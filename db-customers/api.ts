@@ -37,6 +37,7 @@ const since: Since<CustomersDefinition> = {
   ResetPassword: ({ cardLast4 }) => (cardLast4 ? codesSinceVersion : 0),
   ResendMail: ({ cause }) => (cause?.amount === undefined ? 0 : 31),
   CheckPicturePage: () => 31,
+  SetStanding: ({ decision }) => (decision === 'refuse' ? 31 : 0),
 }
 
 export function customersDefinition(): CustomersDefinition {

@@ -53,6 +53,9 @@ CREATE INDEX IF NOT EXISTS items_hidden ON state.items (serial)
   WHERE (hidden ->> 'by') = 'item' AND NOT is_removed;
 CREATE INDEX IF NOT EXISTS items_hidden_by_seller ON state.items (seller_id, serial)
   WHERE (hidden ->> 'by') = 'item' AND NOT is_removed;
+-- For pictures/withheld.ts. With fastupdate, each look-up would scan a list of pending entries.
+CREATE INDEX IF NOT EXISTS items_by_picture ON state.items USING gin (pictures jsonb_path_ops)
+  WITH (fastupdate = off) WHERE pictures <> '[]' AND NOT is_removed;
 
 -- The sellers' own names for items (stock keeping units). An import adds each of them once.
 CREATE TABLE IF NOT EXISTS state.skus (
