@@ -163,10 +163,10 @@ export const settingsCalls = {
   getLogo: query({
     callers: ['sellers', 'buyers'],
     refusals: ['PAGE_NOT_FOUND'],
-    shape: z.object({ hash: field.ascii(1, 64) }),
-    async answer(key, source) {
-      const [own] = await findRows(source, logos, [key])
-      const found = own ?? (await findShopLogo(source, key.hash))
+    shape: z.object({ hash: field.ascii(1, 64), viewerId: z.number().optional() }),
+    async answer({ hash, viewerId }, source) {
+      const [own] = await findRows(source, logos, [{ hash }])
+      const found = own ?? (await findShopLogo(source, hash, viewerId))
       if (!found) throw new AppError('PAGE_NOT_FOUND', { message: 'There is no such logo' })
       return { type: found.type, bytes: found.bytes }
     },

@@ -100,11 +100,18 @@ async function findShops(
   return isEmpty && keyword !== '' ? await findPage(true) : page
 }
 
-/** Several shops may have the same one. */
+const logoSql = `
+  SELECT type, bytes FROM state.shop_logos WHERE hash = $1 AND (
+    $2::bigint IS NULL OR seller_id = $2 OR (
+      SELECT deletion IS NULL AND coalesce(standing ->> 'state', '') NOT IN ('suspended', 'refused')
+      FROM state.accounts WHERE role = 'seller' AND id = seller_id))
+  LIMIT 1`
+
+/** Several shops may have the same one. `viewerId`: as in GetLogoRequest. */
 export async function findShopLogo(
   { pool }: ReadSource,
   hash: string,
+  viewerId: number | undefined,
 ): Promise<Logo__Output | undefined> {
-  const text = 'SELECT type, bytes FROM state.shop_logos WHERE hash = $1 LIMIT 1'
-  return (await selectRows<Logo__Output>(pool, 'shop logo', text, [hash]))[0]
+  return (await selectRows<Logo__Output>(pool, 'shop logo', logoSql, [hash, viewerId ?? null]))[0]
 }

@@ -57,6 +57,7 @@ const replacement = z
   .transform(field.withItem)
 
 const client = z.object({ address: z.string(), accountId: z.number() }).nullish()
+const viewer = z.object({ sellerId: z.number(), isOfPartner: z.boolean() }).nullish()
 
 type OwnItem = Pick<z.output<typeof upload>, 'sellerId' | 'item'>
 
@@ -146,9 +147,17 @@ export const pictureCalls = {
   getPicture: query({
     callers: ['sellers', 'buyers'],
     route: getFromAnyGroup,
-    shape: z.object({ hash: field.pictureHash, withoutBytes: z.boolean(), context: client }),
-    async answer({ hash, withoutBytes, context }, source, { pictures }) {
+    shape: z.object({
+      hash: field.pictureHash,
+      withoutBytes: z.boolean(),
+      context: client,
+      viewer,
+    }),
+    async answer({ hash, withoutBytes, context, viewer }, source, { pictures }) {
       const asker = context ?? { address: '', accountId: 0 }
+      if (viewer && (await pictures.isWithheld(hash, viewer, asker, source))) {
+        return { picture: null, isWithheld: true }
+      }
       if (!withoutBytes) return { picture: await pictures.find(hash, asker, source) }
       const type = await pictures.findType(hash, asker, source)
       return { picture: type && { type, bytes: Buffer.alloc(0) } }

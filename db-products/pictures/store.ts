@@ -7,7 +7,11 @@ import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { isPictureHash, PICTURE_MAX_BYTES, type PictureType } from '../../common/pictures.ts'
 import { type Bucket, storeError, type Urgency } from '../../platform/object-store/bucket.ts'
-import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import {
+  findRows,
+  type ReadSource,
+  selectRows,
+} from '../../platform/postgres/tables/committed-rows.ts'
 import { type Client, CostlyCalls } from '../../replication/replica/costly-calls.ts'
 import type { Submission } from '../../replication/replica/declarations.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'
@@ -25,6 +29,7 @@ import {
 } from './generations.ts'
 import { pictureObjects, pictures } from './tables.ts'
 import { type NewPicture, sizeOfUpload, type Uploader } from './uses.ts'
+import { isWithheld, type Viewer } from './withheld.ts'
 
 export const sha256 = (data: Uint8Array | string): string =>
   createHash('sha256').update(data).digest('hex')
@@ -146,9 +151,20 @@ export class PictureStore {
     return this.#generation
   }
 
-  /** Without its bytes, so it never calls the bucket. Null if no item has it. */
-  async findType(hash: string, client: Client, source: ReadSource): Promise<PictureType | null> {
-    return (await this.#findRow(hash, client, source))?.type ?? null
+  /** It is costly if many items have the picture. */
+  isWithheld(hash: string, viewer: Viewer, client: Client, source: ReadSource): Promise<boolean> {
+    return this.#options.costlyReads.run(client, noDeadline, () => isWithheld(hash, viewer, source))
+  }
+
+  /** It reads no bytes, from the rows or from the bucket. Null if no item has it. */
+  findType(hash: string, client: Client, source: ReadSource): Promise<PictureType | null> {
+    return this.#options.costlyReads.run(client, noDeadline, async () => {
+      const text = 'SELECT type FROM state.pictures WHERE hash = $1'
+      const [inRows] = await selectRows<Pick<Picture, 'type'>>(source.pool, 'picture type', text, [
+        hash,
+      ])
+      return (inRows ?? (await findRows(source, pictureObjects, [{ hash }]))[0])?.type ?? null
+    })
   }
 
   #findRow(hash: string, client: Client, source: ReadSource) {

@@ -35,7 +35,8 @@ it('a partner’s picture is served without its metadata [I14]', async () => {
   onTestFinished(() => partner.close(0))
   const clock = { steadyMs: () => 0 }
   const home = { partners: [{ name: 'nord', urls: [partner.url] }], clock } as never
-  const routes = routesForPartners({ home, known: async () => home }, {} as never, {} as never)
+  const shop = { groups: [] } as never
+  const routes = routesForPartners({ home, known: async () => home }, shop, {} as never)
   const server = await serveApp(routes.serve)
   onTestFinished(() => server.close(0))
   const served = Buffer.from(await (await fetch(`${server.url}/pictures/nord/${hash}`)).bytes())
@@ -45,7 +46,7 @@ it('a partner’s picture is served without its metadata [I14]', async () => {
   ])
 })
 
-it('a partner’s picture has thumbnails, and is gone ten minutes after its deletion', async () => {
+it('a partner’s picture has thumbnails, and is gone when we hide it, or a minute after they do', async () => {
   const bytes = await sharp({
     create: { width: 600, height: 600, channels: 3, background: 'teal' },
   })
@@ -65,7 +66,9 @@ it('a partner’s picture has thumbnails, and is gone ten minutes after its dele
   let nowMs = 0
   const clock = { steadyMs: () => nowMs }
   const home = { partners: [{ name: 'nord', urls: [partner.url] }], clock } as never
-  const routes = routesForPartners({ home, known: async () => home }, {} as never, {} as never)
+  let isWithheld = false
+  const shop = { groups: [{ getPicture: async () => ({ isWithheld }) }] } as never
+  const routes = routesForPartners({ home, known: async () => home }, shop, {} as never)
   const server = await serveApp(routes.serve)
   onTestFinished(() => server.close(0))
   const status = async () => (await fetch(`${server.url}/pictures/nord/${hash}`)).status
@@ -73,8 +76,11 @@ it('a partner’s picture has thumbnails, and is gone ten minutes after its dele
   const thumbnailType = async () =>
     (await fetch(`${server.url}/pictures/nord/${hash}?w200`)).headers.get('content-type')
   await expect.poll(thumbnailType).toBe('image/webp')
+  isWithheld = true
+  expect(await status()).toBe(404)
+  isWithheld = false
   isDeleted = true
   expect(await status()).toBe(200)
-  nowMs += 10 * 60_000
+  nowMs += 60_000
   expect(await status()).toBe(404)
 })

@@ -1,6 +1,7 @@
 /** What a buyer server serves for the consortium: partners' messages, and their pictures. */
 import { createHash } from 'node:crypto'
 import type { Express } from 'express'
+import { unlessOutage } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { LruMap } from '../../common/lru-map.ts'
 import { stripMetadata } from '../../common/metadata/strip.ts'
@@ -11,7 +12,7 @@ import {
   pictureTypes,
 } from '../../common/pictures.ts'
 import { beginWaiting } from '../../platform/http/limits.ts'
-import { AddressLimiter } from '../../platform/http/rate-limit.ts'
+import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.ts'
 import { declareMethods } from '../../platform/http/methods.ts'
 import { requestIdOf } from '../../platform/http/request-id.ts'
 import { sendPicture } from '../../roles/server/site/pictures.ts'
@@ -36,7 +37,7 @@ export function routesForPartners(watch: Watch, shop: Shop, config: HomeConfig) 
     },
     serve(app: Express): void {
       serveMessages(app, watch, shop)
-      servePicturesOfPartners(app, watch, config)
+      servePicturesOfPartners(app, watch, shop, config)
     },
   }
 }
@@ -64,17 +65,20 @@ function serveMessages(app: Express, watch: Watch, shop: Shop): void {
 }
 
 const PICTURES_KEPT = 100
-/** So a picture that its partner has deleted is soon gone here, too. */
-const PICTURE_KEPT_MS = 10 * 60_000
+/** For thumbnails, which need no more than to know that the partner has sent their picture. */
+const PICTURES_NOTED = 10_000
+/** So a picture that its partner has hidden or deleted is soon gone here, too. */
+const PICTURE_KEPT_MS = 60_000
 const PICTURES_PER_SECOND = 50
 const PICTURES_BURST = 300
 
 /** Browsers get them from us, so a partner does not see who looks. The hash vouches for them. */
-function servePicturesOfPartners(app: Express, watch: Watch, config: HomeConfig): void {
+function servePicturesOfPartners(app: Express, watch: Watch, shop: Shop, config: HomeConfig): void {
   // Anybody can ask for pictures. That must not use up what a partner allows our purchases.
   const { http } = clientForPartners(config, { socketsMax: 4 })
   const fetches = new AddressLimiter(PICTURES_PER_SECOND, PICTURES_BURST)
   const kept = new LruMap<string, { type: string; bytes: Buffer }>(PICTURES_KEPT)
+  const noted = new LruMap<string, true>(PICTURES_NOTED)
   const fetchFrom = async (url: string, hash: string) => {
     if (fetches.take(url, performance.now()).waitMs > 0) throw new AppError('OVERLOADED')
     const limits = { maxContentLength: PICTURE_MAX_BYTES, signal: AbortSignal.timeout(3_000) }
@@ -86,20 +90,41 @@ function servePicturesOfPartners(app: Express, watch: Watch, config: HomeConfig)
     // A partner may have stored the picture with its GPS position.
     return isRight && type ? { type, bytes: Buffer.from(stripMetadata(found.data)) } : undefined
   }
-  const find = async (partner: string, hash: string) => {
+  const notFound = (): AppError =>
+    new AppError('ROUTE_NOT_FOUND', { message: 'No item of a partner shows this picture' })
+  /** Our own operator may have hidden its item. */
+  const locate = async (partner: string, hash: string, address: string) => {
     const { partners, clock } = await watch.known()
-    const urls = isPictureHash(hash) ? partners.find(({ name }) => name === partner)?.urls : []
-    const key = `${partner}/${hash}/${Math.floor(clock.steadyMs() / PICTURE_KEPT_MS)}`
-    let picture = kept.get(key)
-    for (const url of urls ?? []) picture ??= await fetchFrom(url, hash)
-    if (picture === undefined) {
-      throw new AppError('ROUTE_NOT_FOUND', { message: 'No partner has sent this picture' })
+    const urls = partners.find(({ name }) => name === partner)?.urls
+    if (!urls || !isPictureHash(hash) || (await isWithheld(shop, hash, address))) throw notFound()
+    return {
+      urls,
+      hash,
+      key: `${partner}/${hash}/${Math.floor(clock.steadyMs() / PICTURE_KEPT_MS)}`,
     }
+  }
+  const find = async ({ urls, hash, key }: Awaited<ReturnType<typeof locate>>) => {
+    let picture = kept.get(key)
+    for (const url of urls) picture ??= await fetchFrom(url, hash)
+    if (picture === undefined) throw notFound()
     kept.set(key, picture)
+    noted.set(key, true)
     return picture
   }
   app.get(picturePath(':partner/:hash'), (request, response) => {
     const { partner, hash } = request.params as { partner: string; hash: string }
-    return sendPicture(request, response, () => find(partner, hash))
+    const located = () => locate(partner, hash, clientAddressOf(request))
+    return sendPicture(request, response, {
+      viewer: 0,
+      findOriginal: () => located().then(find),
+      confirm: () => located().then(async (place) => noted.get(place.key) ?? (await find(place))),
+    })
   })
+}
+
+async function isWithheld({ groups }: Shop, hash: string, address: string): Promise<boolean> {
+  const context = { local: true, address }
+  const wanted = { context, hash, withoutBytes: true, viewer: { isOfPartner: true } }
+  const deadline = unlessOutage({ atUnixMs: Date.now() + ANSWER_WITHIN_MS })
+  return (await groups[0]?.getPicture(wanted, { deadline }))?.isWithheld === true
 }

@@ -20,15 +20,20 @@ export function gate(office: Office): RequestHandler {
   return async (request, _response, next) => {
     const { method, path } = request
     if (!path.startsWith('/v1/') || (method === 'POST' && path === login.path)) return next()
-    const hash = tokenHash(bearerToken(request))
-    const deadline = { atUnixMs: Date.now() + TIMEOUT_MS, requestId: requestIdOf(request) }
-    const reply = await office.customers.checkOperatorSession(
-      { context: {}, tokenHash: hash, asksForCodes: true },
-      { deadline: unlessOutage(unlessUpgrading(deadline)) },
-    )
-    sessions.set(request, { operator: operatorIn(reply), tokenHash: hash })
+    sessions.set(request, await checkSession(office, request))
     next()
   }
+}
+
+/** UNAUTHENTICATED, SESSION_EXPIRED */
+export async function checkSession(office: Office, request: Request): Promise<Session> {
+  const hash = tokenHash(bearerToken(request))
+  const deadline = { atUnixMs: Date.now() + TIMEOUT_MS, requestId: requestIdOf(request) }
+  const reply = await office.customers.checkOperatorSession(
+    { context: {}, tokenHash: hash, asksForCodes: true },
+    { deadline: unlessOutage(unlessUpgrading(deadline)) },
+  )
+  return { operator: operatorIn(reply), tokenHash: hash }
 }
 
 export function operatorSessionOf(request: Request): Session {

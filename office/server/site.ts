@@ -7,11 +7,12 @@ import { hostReached } from '../../platform/http/listen-address.ts'
 import { type Page, servePages } from '../../platform/http/pages/pages.ts'
 import type { Settings } from '../../roles/server/settings.ts'
 import { serveLogo } from '../../roles/server/site/logo.ts'
-import { servePictures } from '../../roles/server/site/pictures.ts'
+import { type FindViewer, servePictures } from '../../roles/server/site/pictures.ts'
 import { originAt, originLists, othersThan } from '../../roles/server/site/site.ts'
 import type { OfficeSettings } from '../api/marketplace-bodies.ts'
 import type { OfficeConfig } from '../config.ts'
 import type { Office } from '../work/office.ts'
+import { checkSession } from './gate.ts'
 import type { HasRealMoney } from './real-money.ts'
 
 const READ_TIMEOUT_MS = 2_000
@@ -26,9 +27,13 @@ type Known = { readonly settings: Settings; readonly hasRealMoney: HasRealMoney 
 export function serveSite(app: Express, office: Office, known: Known): void {
   const { config } = office
   const { currency, currencyDecimals } = config
+  const findViewer: FindViewer = async (request) => {
+    await checkSession(office, request)
+    return 'operator'
+  }
   // Functions, so that the clients are made only when somebody asks.
-  servePictures(app, { getPicture: (...call) => office.products.getPicture(...call) })
-  serveLogo(app, { getLogo: (...call) => office.customers.getLogo(...call) })
+  servePictures(app, { getPicture: (...call) => office.products.getPicture(...call) }, findViewer)
+  serveLogo(app, { getLogo: (...call) => office.customers.getLogo(...call) }, findViewer)
   servePages(app, 'office', async (request): Promise<Page> => {
     const [{ categoryNames, front: _, ...brand }, hasOperators, hasRealMoney] = await Promise.all([
       known.settings.current(READ_TIMEOUT_MS),

@@ -34,6 +34,7 @@ import { askPaymentMode } from './payment-mode.ts'
 import { type GroupReads, groupReads, groupsReadiness } from './readiness.ts'
 import { createSessions, type Sessions } from './sessions.ts'
 import { createSettings, type KeptSettings } from './settings.ts'
+import type { FindViewer } from './site/pictures.ts'
 import { createSite, type Site, type SiteConfig } from './site/site.ts'
 import { requireStoredDecimals } from './stored-decimals.ts'
 
@@ -143,6 +144,10 @@ export async function openShopProcess(
   const paymentMode = asks ? () => askPaymentMode(config) : config.paymentMode
   const settings = createSettings(customers, { ...config, paymentMode })
   const metrics = createMetrics({ process: name })
+  const sessions = createSessions(customers, role === 'seller' ? 'SELLER' : 'BUYER')
+  const findSeller: FindViewer = async (request, deadline) =>
+    (await sessions.check(request, deadline)).account.id
+  const findViewer = role === 'seller' ? findSeller : undefined
   return {
     role,
     name,
@@ -152,13 +157,13 @@ export async function openShopProcess(
     metrics,
     certificates: watchCertificates(metrics, { tls: config.tls }),
     groups: { customers, products },
-    sessions: createSessions(customers, role === 'seller' ? 'SELLER' : 'BUYER'),
+    sessions,
     passwords: await createPasswords(config.argon2),
     settings,
     productGroups,
     feed,
     gate,
-    site: createSite(role, servers, { config, customers, products, settings }),
+    site: createSite(role, servers, { config, customers, products, settings, findViewer }),
     ...groupsReadiness(customers, productGroups, config),
     groupReads: groupReads(customers, productGroups),
     reasonsKey: () => reasonsKeyOf(config.clusterSecret),

@@ -5,6 +5,7 @@ import { thumbnailUrl } from '../../common/pictures.ts'
 import type { ItemBody } from '../../roles/api/bodies.ts'
 import { categoryName, serverInUse, servers } from './market.ts'
 import { symbolFor } from './symbols.ts'
+import { useWithheld } from './withheld.ts'
 
 /**
  * How wide the style sheets make a picture, and which thumbnails a browser may choose from. Rows and
@@ -32,7 +33,7 @@ function srcsetOf(url: string, look: keyof typeof looks): string {
 
 type Props = {
   /** Undefined: it is not loaded yet. */
-  readonly item: Pick<ItemBody, 'name' | 'category' | 'keywords' | 'picture'> | undefined
+  readonly item: Pick<ItemBody, 'name' | 'category' | 'keywords' | 'picture' | 'hidden'> | undefined
   /** Default: small, beside a line of text. */
   readonly look?: keyof typeof looks
   /** Only where the name does not stand beside it. */
@@ -48,13 +49,16 @@ export const hueOf = (category: number): number => (category * 137.5) % 360
 export function Picture({ item, look = 'row', alt = '', isEager = false }: Props) {
   const [failed, setFailed] = useState<readonly string[]>([])
   const [loadedFrom, setLoadedFrom] = useState<string>()
-  if (item === undefined) return <span class="picture" />
-  const { name, category, keywords, picture } = item
+  const { picture, hidden } = item ?? {}
   // Any server has it. One that hangs gives no error here, but the client leaves it.
   const urls = [loadedFrom, serverInUse.value, ...servers].map(
     (server) => server && picture && server + picture,
   )
-  const url = urls.find((one) => one && !failed.includes(one))
+  const url = hidden ? undefined : urls.find((one) => one && !failed.includes(one))
+  const sized = picture && look !== 'large' ? thumbnailUrl(picture, 400) : picture
+  const withheld = useWithheld(sized && !url ? serverInUse.value + sized : undefined)
+  if (item === undefined) return <span class="picture" />
+  if (withheld) return <img class="picture" alt={alt} src={withheld} />
   if (url) {
     return (
       <img
@@ -70,6 +74,7 @@ export function Picture({ item, look = 'row', alt = '', isEager = false }: Props
       />
     )
   }
+  const { name, category, keywords } = item
   const Icon = symbolFor([...keywords, name, categoryName(category)])
   return (
     <span class="picture drawn" style={{ '--hue': hueOf(category) }}>

@@ -5,8 +5,10 @@ import type { OfficeSettings, SettingsBody } from '../../office/api/marketplace-
 import { applyBrand } from '../kit/brand/brand.tsx'
 import { clientOptions } from '../kit/market.ts'
 import { readSettings } from '../kit/settings.ts'
+import { loadWithheldPicturesAs } from '../kit/withheld.ts'
 
 export const office = createOfficeClient(clientOptions)
+loadWithheldPicturesAs(office)
 
 export const site = readSettings<OfficeSettings>()
 

@@ -74,7 +74,7 @@ it("a rehearsal fetches no partner's picture", async () => {
   const watch = { home, known: async () => home } as never
   const askForPicture = async () => {
     const { config } = newCluster(directory.path, {})
-    const server = await serveApp(routesForPartners(watch, {} as never, config).serve)
+    const server = await serveApp(routesForPartners(watch, { groups: [] } as never, config).serve)
     await fetch(`${server.url}/pictures/nord/${'a'.repeat(64)}`).finally(() => server.close(0))
   }
   await askForPicture()

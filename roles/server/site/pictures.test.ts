@@ -28,18 +28,27 @@ async function serve() {
     const { status, headers } = answer
     return { status, body, type: headers.get('content-type'), cache: headers.get('cache-control') }
   }
-  return { store, get }
+  return { store, get, url: server.url + path }
 }
 
-it('serves thumbnails for ever, the picture as it is, and a failure for nobody to keep', async () => {
+it('serves thumbnails for caches, the picture as it is, and a failure for nobody to keep', async () => {
   const { store, get } = await serve()
   store.isDown = true
   expect(await get('?w400')).toMatchObject({ status: 503, cache: 'no-store' })
   store.isDown = false
-  const cache = 'public, max-age=31536000, immutable'
+  const cache = 'public, max-age=86400, s-maxage=60, immutable'
   await expect.poll(() => get('?w400')).toMatchObject({ status: 200, type: 'image/webp', cache })
   expect(await sharp((await get('?w400')).body).metadata()).toMatchObject({ width: 400 })
   expect(await get('')).toEqual({ status: 200, type: 'image/jpeg', cache, body: bytes })
+})
+
+it('answers a cache that asks again with 304, but only while an item shows the picture', async () => {
+  const { store, url } = await serve()
+  const etag = (await fetch(url)).headers.get('etag') ?? ''
+  const ask = () => fetch(url, { headers: { 'If-None-Match': etag, 'Cache-Control': 'max-age=0' } })
+  expect((await ask()).status).toBe(304)
+  store.hasIt = false
+  expect((await ask()).status).toBe(404)
 })
 
 it('serves a cached thumbnail without the bucket, until no item has it', async () => {

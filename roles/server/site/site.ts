@@ -14,7 +14,7 @@ import type { ShopConfig } from '../../config.ts'
 import type { Groups } from '../groups.ts'
 import type { CurrentSettings, KeptSettings } from '../settings.ts'
 import { serveLogo } from './logo.ts'
-import { servePictures } from './pictures.ts'
+import { type FindViewer, servePictures } from './pictures.ts'
 import type { SiteSettings } from '../../api/site-settings.ts'
 
 export type SiteConfig = Pick<SiteSettings, 'itemLimits' | 'marketplaceName'> & {
@@ -48,12 +48,14 @@ export type PublicPages = {
 type SiteOptions = Groups & {
   readonly config: ShopConfig & SiteConfig
   readonly settings: KeptSettings
+  /** Without it, the site has only the pictures that the public may see. */
+  readonly findViewer?: FindViewer | undefined
 }
 
 export function createSite(
   role: 'seller' | 'buyer',
   servers: readonly HostPort[],
-  { config, customers, products, settings }: SiteOptions,
+  { config, customers, products, settings, findViewer }: SiteOptions,
 ): Site {
   const { currency, currencyDecimals, itemLimits, marketplaceName } = config
   const addressLists = [config.siteUrls[role], ...originLists(config, servers)]
@@ -85,8 +87,8 @@ export function createSite(
     origins,
     originOf: (request) => config.siteUrls[role][0] ?? originOf(request, origins),
     serve(app, { paths, contentFor } = { paths: [], contentFor: privateContent }) {
-      servePictures(app, products)
-      serveLogo(app, customers)
+      servePictures(app, products, findViewer)
+      serveLogo(app, customers, findViewer)
       const pageFor = async (request: Request, found: FoundPage | undefined): Promise<Page> => {
         const current = await settings.current()
         return pageOf(request, current, await contentFor(request, found, current))

@@ -63,14 +63,18 @@ it('drops the least recently used when its bytes are used up', async () => {
   expect(counts.made).toBe(4)
 })
 
-it('looks for the picture again after a minute, and keeps no failure', async () => {
+it('looks for the picture again after a second, and keeps no failure', async () => {
   const { counts, get } = open()
   expect(await get('x', failing('UNAVAILABLE'))).toBe('UNAVAILABLE')
   expect(await get('x')).toBe('thumbnail')
   expect(await get('x', failing('ROUTE_NOT_FOUND'))).toBe('thumbnail')
-  vi.advanceTimersByTime(60_000)
+  vi.advanceTimersByTime(1_000)
+  expect(await get('x', failing('UNAVAILABLE'))).toBe('thumbnail')
   expect(await get('x', failing('ROUTE_NOT_FOUND'))).toBe('ROUTE_NOT_FOUND')
+  expect(await get('x', failing('UNAVAILABLE'))).toBe('UNAVAILABLE')
   expect(await get('x')).toBe('thumbnail')
+  vi.advanceTimersByTime(60_000)
+  expect(await get('x', failing('UNAVAILABLE'))).toBe('UNAVAILABLE')
   expect(counts).toMatchObject({ found: 1, made: 1 })
 })
 

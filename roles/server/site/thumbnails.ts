@@ -2,7 +2,7 @@
  * A server's cache of thumbnails, and the bounds on making them. Anybody can ask for any thumbnail,
  * so whoever exceeds a bound gets the picture itself, which costs no more than asking for that.
  */
-import { AppError } from '../../../common/errors.ts'
+import { AppError, errorTable } from '../../../common/errors.ts'
 import { LruMap } from '../../../common/lru-map.ts'
 import type { ThumbnailSide } from '../../../common/pictures.ts'
 import { AddressLimiter } from '../../../platform/http/rate-limit.ts'
@@ -12,8 +12,10 @@ import { makeThumbnail, type Picture } from './make-thumbnail.ts'
 const CACHE_MAX_BYTES = 32 * 2 ** 20
 /** For its key and its objects. */
 const ENTRY_BYTES = 500
-/** After this time, a thumbnail is served only if its picture is found again. */
-const FRESH_MS = 60_000
+/** After this time, a request looks whether the picture is still shown. It may have been hidden. */
+const FRESH_MS = 1_000
+/** Until this time, a thumbnail is also served if the group cannot say that. */
+const UNCONFIRMED_MAX_MS = 60_000
 /** Each holds its picture in memory. */
 const WAITING_MAX = 64
 /** From the beginning of a request. nginx waits for 7 s. */
@@ -41,6 +43,9 @@ export type Thumbnail = { readonly picture: Picture; readonly isSubstitute: bool
 
 type Entry = { readonly picture: Picture; readonly foundAtMs: number }
 
+export const isNotFound = (error: unknown): boolean =>
+  error instanceof AppError && errorTable[error.code].http === 404
+
 export class Thumbnails {
   readonly #entries: LruMap<string, Entry>
   /** One at a time: of Node's four threads, the others are left for passwords and files. */
@@ -53,7 +58,7 @@ export class Thumbnails {
     this.#entries = new LruMap(maxBytes, ({ picture }) => picture.bytes.length + ENTRY_BYTES)
   }
 
-  /** Rejects as `findOriginal` and `confirm` do, and remembers nothing of that. */
+  /** Rejects as `findOriginal` and `confirm` do, and asks again the next time. */
   async get(request: ThumbnailRequest): Promise<Thumbnail> {
     const { name, side, address } = request
     const key = `${name} ${side}`
@@ -64,9 +69,16 @@ export class Thumbnails {
       return picture
     }
     if (kept !== undefined) {
-      if (beganAtMs - kept.foundAtMs >= FRESH_MS) {
-        await request.confirm()
-        keep(kept.picture)
+      const ageMs = beganAtMs - kept.foundAtMs
+      if (ageMs >= FRESH_MS) {
+        try {
+          await request.confirm()
+          keep(kept.picture)
+        } catch (error) {
+          // Otherwise an outage would bring it back.
+          if (isNotFound(error)) this.#entries.set(key, { ...kept, foundAtMs: -Infinity })
+          if (isNotFound(error) || ageMs >= UNCONFIRMED_MAX_MS) throw error
+        }
       }
       return { picture: kept.picture, isSubstitute: false }
     }

@@ -173,7 +173,7 @@ export function moderationRules(cluster: () => TestCluster): void {
       expect(picture.text).toBe(bytes.toString())
       expect(picture.headers).toMatchObject({
         'content-type': 'image/png',
-        'cache-control': 'public, max-age=31536000, immutable',
+        'cache-control': 'public, max-age=86400, s-maxage=60, immutable',
         'content-security-policy': "default-src 'none'; sandbox",
       })
       const html = (await send({ url: `${server}/`, method: 'GET' })).text

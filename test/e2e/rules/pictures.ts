@@ -14,7 +14,7 @@ export function pictureRules(cluster: () => TestCluster): void {
   const get = (path = '', server = report().buyers[0]) =>
     send({ url: `${server}${path}`, method: 'GET' })
 
-  it('a picture of up to 256 KiB is served by every server, under its hash, for ever [I14]', async () => {
+  it('a picture of up to 256 KiB is served by every server, under its hash [I14]', async () => {
     const seller = await newSeller(report())
     const { id } = await putUp(seller)
     const file = Buffer.from(png('teal', PICTURE_MAX_BYTES), 'base64')
@@ -26,7 +26,7 @@ export function pictureRules(cluster: () => TestCluster): void {
       const answer = await get(picture, server)
       expect(answer.text).toBe(file.toString())
       expect(answer.headers['content-type']).toBe('image/png')
-      expect(answer.headers['cache-control']).toBe('public, max-age=31536000, immutable')
+      expect(answer.headers['cache-control']).toBe('public, max-age=86400, s-maxage=60, immutable')
     }
     expect(await codeOf(seller.setPicture(id, png('teal', PICTURE_MAX_BYTES + 1)))).toBe(
       'BODY_TOO_LARGE',

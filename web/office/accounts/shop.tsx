@@ -1,5 +1,6 @@
 /** What a seller has published about the shop, also while the public cannot see it. */
 import type { WholeShopBody } from '../../../roles/api/shops.ts'
+import { useWithheld } from '../../kit/withheld.ts'
 import { timeText } from '../../kit/words.ts'
 import { Card, Facts } from '../parts/layout.tsx'
 
@@ -17,8 +18,9 @@ export function ShopCard({ shop }: { readonly shop: WholeShopBody }) {
       <bdi>{name}</bdi> <small class="muted">until {timeText(until)}</small>
     </div>
   ))
+  const logoUrl = useWithheld(logo)
   const facts = {
-    Logo: logo && <img class="logo" src={logo} alt="The shop’s logo" />,
+    Logo: logoUrl && <img class="logo" src={logoUrl} alt="The shop’s logo" />,
     About: linesOf(text),
     Location: linesOf(place),
     'Opening hours': linesOf(hours),

@@ -91,11 +91,17 @@ function Offer({ item }: Props) {
         <p class="muted">It has no pictures.</p>
       ) : (
         <div class="pictures">
-          {pictures.map((picture, place) => (
-            <a key={picture} href={picture} target="_blank" rel="noreferrer">
-              <Picture item={{ ...item, picture }} look="tile" alt={`${name} (${place + 1})`} />
-            </a>
-          ))}
+          {pictures.map((picture, place) => {
+            const shown = { item: { ...item, picture }, alt: `${name} (${place + 1})` }
+            // A link sends no token, so it would not open the picture of a hidden item.
+            return item.hidden ? (
+              <Picture key={picture} {...shown} look="large" />
+            ) : (
+              <a key={picture} href={picture} target="_blank" rel="noreferrer">
+                <Picture {...shown} look="tile" />
+              </a>
+            )
+          })}
         </div>
       )}
       {description ? (
