@@ -3,7 +3,8 @@
  *
  * sweep() removes what has expired: old sessions with their carts, ended attempt windows, old
  * activity and former e-mail addresses. It removes a limited number of rows at a time, oldest
- * first, so that all replicas remove the same rows at the same position in the log.
+ * first, so that all replicas remove the same rows at the same position in the log. It also ends
+ * the purchases that a suspension has left.
  */
 import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import type { AttemptKey } from './accounts/attempts.ts'
@@ -12,6 +13,7 @@ import { carts } from './carts/tables.ts'
 import { claims } from './claims.ts'
 import { type FormerEmailRow, formerEmails } from './mail/tables.ts'
 import { operatorSessions, operatorTotp } from './office/tables.ts'
+import { endPurchasesOfSuspended } from './purchases/suspended.ts'
 import { purchases } from './purchases/tables.ts'
 import { activity } from './screening/tables.ts'
 import { type SessionRow, sessions } from './sessions/tables.ts'
@@ -62,6 +64,7 @@ export async function sweep(tables: TableSession, groupTimeMs: number): Promise<
   for (const key of ended.rows as AttemptKey[]) tables.remove(attempts, key)
   for (const key of old.rows as { subject: string }[]) tables.remove(activity, key)
   for (const key of former.rows as FormerEmailRow[]) tables.remove(formerEmails, key)
+  if ((await endPurchasesOfSuspended(0, tables, groupTimeMs)) === 'more') return 'more'
   const isFull = [expired, ended, old].some(({ rows }) => rows.length === SWEEP_ROWS_MAX)
   return isFull || former.rows.length === OLD_EMAILS_MAX ? 'more' : 'done'
 }

@@ -11,10 +11,11 @@ import { withDeclaredRefusals } from '../replication/replica/declarations.fixtur
 import { MemoryTables } from '../replication/state-machine/memory-tables.fixture.ts'
 import * as application from './application.ts'
 import { customersCalls, type CustomersCommand } from './calls.ts'
-import type { Role } from './accounts/tables.ts'
+import { accounts, type Role } from './accounts/tables.ts'
 import { addressesOfBuyerSql } from './addresses/rows.ts'
 import { type AddressRow, addresses } from './addresses/tables.ts'
 import { openPurchasesSql } from './carts/copies.ts'
+import { ENDED_AT_ONCE, ofSuspendedSql } from './purchases/suspended.ts'
 import { type PurchaseRow, purchases } from './purchases/tables.ts'
 import { type SessionRow, sessions } from './sessions/tables.ts'
 import type { AccountView } from './accounts/outcomes.ts'
@@ -32,6 +33,7 @@ export class World {
   /** The SQL of commands finds a buyer's addresses or open purchases, or an account's sessions. */
   readonly tables: MemoryTables = new MemoryTables((sql, values) => {
     if (sql === addressesOfBuyerSql) return { rows: this.#addresses(values) }
+    if (sql === ofSuspendedSql) return { rows: this.#ofSuspended(values) }
     return { rows: sql === openPurchasesSql ? this.#openPurchases(values) : this.#sessions(values) }
   })
   nowMs = 1_700_000_000_000
@@ -43,6 +45,16 @@ export class World {
 
   #openPurchases([buyerId]: readonly unknown[]): PurchaseRow[] {
     return this.tables.all(purchases).filter((one) => one.buyer_id === buyerId && isOpen(one.state))
+  }
+
+  #ofSuspended([buyerId]: readonly unknown[]): PurchaseRow[] {
+    const isSuspended = (id: number): boolean =>
+      this.tables.find(accounts, { role: 'buyer', id })?.standing?.state === 'suspended'
+    return this.tables
+      .all(purchases)
+      .filter(({ state }) => isOpen(state) && state !== 'paid' && state !== 'releasing')
+      .filter(({ buyer_id }) => (buyerId === 0 || buyerId === buyer_id) && isSuspended(buyer_id))
+      .slice(0, ENDED_AT_ONCE)
   }
 
   #sessions([role, accountId]: readonly unknown[]): (SessionRow & { id: string })[] {

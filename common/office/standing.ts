@@ -5,9 +5,13 @@
 
 export type AccountRole = 'seller' | 'buyer'
 
-/** `unapproved`: a new seller, whom the operator has yet to approve. */
-export const standings = ['active', 'unapproved', 'suspended'] as const
+/** `unapproved`: a new seller, whom the operator has yet to approve. `refused`: who was not. */
+export const standings = ['active', 'unapproved', 'suspended', 'refused'] as const
 export type StandingState = (typeof standings)[number]
+
+/** An applicant offers nothing, but can work on the shop's page and the shipping terms. */
+export const isApplicant = (standing: string | undefined): boolean =>
+  standing === 'unapproved' || standing === 'refused'
 
 /**
  * `waiting`: for open purchases and orders. `erasing`: nobody can log in any more, and the last
@@ -27,6 +31,7 @@ export function restrictionOf({ standing, deletion }: Restricted): string | unde
   if (deletion !== '') return 'This account is being deleted. It can only finish its open orders'
   if (standing === 'suspended') return 'This account is suspended. Your account page says why'
   if (standing === 'unapproved') return 'The marketplace has yet to approve this account'
+  if (standing === 'refused') return 'Your application was declined. Your account page says why'
   return undefined
 }
 

@@ -1,20 +1,21 @@
 /**
- * Suspends, reinstates and approves accounts. This group decides. A seller's goods are in a products
- * group, so the account stays marked until the operator's program has told that group.
+ * Suspends, reinstates, approves and refuses accounts. This group decides. A seller's goods are in a
+ * products group, so the account stays marked until the operator's program has told that group.
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
+import { isApplicant, REASON_LENGTH_MAX } from '../../common/office/standing.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { accounts, isErased, type Standing } from '../accounts/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailAccount } from '../mail/rows.ts'
+import { endPurchasesOfSuspended } from '../purchases/suspended.ts'
 
 const decided = z.object({
   account: field.accountKey,
-  decision: z.enum(['suspend', 'reinstate', 'approve']),
+  decision: z.enum(['suspend', 'reinstate', 'approve', 'refuse']),
   reason: field.text(0, REASON_LENGTH_MAX),
 })
 
@@ -59,6 +60,9 @@ async function setStanding(
   const revision = Math.max((before?.revision ?? 0) + 1, groupTimeMs)
   const standing = { ...next.value, reason, revision, isUntold: key.role === 'seller' }
   tables.put(accounts, { ...account, standing })
+  if (key.role === 'buyer' && state === 'suspended') {
+    await endPurchasesOfSuspended(key.id, tables, groupTimeMs)
+  }
   if (state !== (before?.state ?? 'active')) {
     await mailAccount(key, { kind: 'standing', about: state, text: reason }, tables, groupTimeMs)
   }
@@ -70,12 +74,17 @@ function stateAfter(
   decision: z.output<typeof decided>['decision'],
   before: Standing | null,
 ): Outcome<Pick<Standing, 'state' | 'lacksApproval'>> {
-  const { state = 'active', lacksApproval = state === 'unapproved' } = before ?? {}
+  const { state = 'active', lacksApproval = isApplicant(state) } = before ?? {}
   if (decision === 'suspend') {
     return succeed({ state: 'suspended', ...(lacksApproval && { lacksApproval }) })
   }
-  if (decision === 'approve' && state === 'suspended') {
-    const message = 'This account does not wait for approval, but is suspended. Reinstate it.'
+  if (decision === 'refuse') {
+    if (isApplicant(state)) return succeed({ state: 'refused' })
+    const message = `This account does not wait for approval, but is ${state}. It cannot be refused.`
+    return refuse('ILLEGAL_TRANSITION', { message })
+  }
+  if (decision === 'approve' && (state === 'suspended' || state === 'refused')) {
+    const message = `This account does not wait for approval, but is ${state}. Reinstate it.`
     return refuse('ILLEGAL_TRANSITION', { message })
   }
   if (decision === 'reinstate' && state === 'unapproved') {

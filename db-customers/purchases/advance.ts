@@ -30,6 +30,7 @@ import { purchaseReply } from './messages.ts'
 import { reservedPostage, withPostage } from './postage.ts'
 import { purchaseView, type PurchaseView } from './outcomes.ts'
 import { inState, prefetchPurchase, staleClaim } from './rows.ts'
+import { refuseIfSuspended } from './suspended.ts'
 import { type PurchaseLine, type PurchaseRow, purchases } from './tables.ts'
 
 /** A line as the products group reserved it. `price` is what the buyer will pay. */
@@ -154,6 +155,8 @@ async function advancePurchase(
       details: { from: purchase.state, to: body.to },
     })
   }
+  const refusal = body.to === 'paid' && (await refuseIfSuspended(purchase, tables))
+  if (refusal) return refusal
   const recorded = recordedWith(body, purchase)
   if (!recorded.ok) return recorded
   const joined = body.to === 'queued' ? await joinQueue(purchase, body, tables) : succeed(null)

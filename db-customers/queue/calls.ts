@@ -33,7 +33,7 @@ export const queueCalls = {
   }),
 }
 
-/** Gives the caller the claims on the next `count` purchases, or on as many as there are. */
+/** Serves the next `count` numbers, and gives the caller the claims on their purchases. */
 async function admitPurchases(
   { count, claimedBy, claimSeconds }: z.output<typeof admission>,
   tables: TableSession,
@@ -41,10 +41,13 @@ async function admitPurchases(
 ): Promise<Outcome<Admitted>> {
   let lanes = await getQueue(tables)
   const admitted: PurchaseView[] = []
-  while (admitted.length < count && lengthOf(lanes) > 0) {
+  const served = Math.min(count, lengthOf(lanes))
+  for (let turn = 0; turn < served; turn += 1) {
     const { queue, ticket } = serveNext(lanes)
     lanes = queue
-    const id = (await tables.get(tickets, ticket))?.purchase_id ?? ''
+    const id = (await tables.get(tickets, ticket))?.purchase_id
+    // Its buyer was suspended meanwhile.
+    if (id === undefined) continue
     const waiting = await tables.get(purchases, { id })
     assert(waiting?.state === 'queued', 'each ticket in the queue is that of a queued purchase')
     const purchase: PurchaseRow = {
@@ -58,6 +61,6 @@ async function admitPurchases(
     tables.put(purchases, purchase)
     admitted.push(purchaseView(purchase))
   }
-  if (admitted.length > 0) tables.put(queues, { ...theQueue, lanes })
+  if (served > 0) tables.put(queues, { ...theQueue, lanes })
   return succeed({ purchases: admitted, queued: lengthsOf(lanes) })
 }

@@ -96,7 +96,7 @@ async function checkName(
 /** The index of names does not hear of these. They can deceive nobody, and hold no name. */
 const closedSql = `
   SELECT id FROM state.accounts
-  WHERE role = 'seller' AND standing IS NOT NULL AND standing ->> 'state' = 'suspended'
+  WHERE role = 'seller' AND standing IS NOT NULL AND standing ->> 'state' IN ('suspended', 'refused')
   UNION ALL
   SELECT id FROM state.accounts WHERE role = 'seller' AND deletion IN ('waiting', 'erasing')`
 

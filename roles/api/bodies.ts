@@ -42,7 +42,7 @@ export const accountFields = {
   createdAt: time,
   standing: z
     .object({
-      state: z.enum(['unapproved', 'suspended']),
+      state: z.enum(['unapproved', 'suspended', 'refused']),
       reason: z.string().meta({ description: "The operator's words. It may be empty." }),
     })
     .optional()

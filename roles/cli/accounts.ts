@@ -125,6 +125,8 @@ function idleText(seconds: number): string {
 const standingTexts = {
   suspended: 'This account is suspended. It can only finish its open orders.',
   unapproved: 'The marketplace has yet to approve this account. Until then it can offer nothing.',
+  refused:
+    'The marketplace has declined your application. You can change your shop and ask it to look again, or delete the account.',
 } as const
 
 /** What keeps the account from trading. */

@@ -45,7 +45,7 @@ export function timeOf(unixMs: number): string {
 
 export function accountBody(account: Account__Output): AccountBody {
   const { id, username, name, createdAtMs, standing: state, standingReason: reason } = account
-  const isKept = state === 'unapproved' || state === 'suspended'
+  const isKept = state === 'unapproved' || state === 'suspended' || state === 'refused'
   return {
     id,
     username,

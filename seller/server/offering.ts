@@ -2,11 +2,12 @@
  * The operations that offer goods. A seller who is suspended, not approved yet, or being deleted
  * cannot use them, but can still read, remove items, and finish orders.
  */
+import { isApplicant } from '../../common/office/standing.ts'
 import type { Restriction, Restrictions } from '../../roles/server/restriction.ts'
 
-/** New sellers can get ready while they wait. */
+/** New sellers can get ready while they wait, and correct what they were refused for. */
 const unlessWaiting: Restriction = {
-  unless: ({ standing, deletion }) => standing === 'unapproved' && deletion === '',
+  unless: ({ standing, deletion }) => isApplicant(standing) && deletion === '',
 }
 
 export const offering: Restrictions = {

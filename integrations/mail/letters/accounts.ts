@@ -75,6 +75,10 @@ export function standingMail({ market, mail, username }: Occasion): Content {
     active: ['is active', `can ${trade} from now on.`],
     suspended: ['is suspended', `cannot ${trade} for now. You can still finish its open orders.`],
     unapproved: ['is awaiting approval', `can ${trade} once the marketplace has approved it.`],
+    refused: [
+      'was not approved',
+      'cannot sell, because the marketplace has declined your application. You can change your shop and ask the marketplace to look again, or delete the account.',
+    ],
   }
   const standing = standings[mail.about]
   if (standing === undefined) throw new Error(`There is no standing "${mail.about}"`)

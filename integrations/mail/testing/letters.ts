@@ -204,6 +204,12 @@ export const samples = {
   newAddress: { kind: 'notice', about: 'address', role: 'seller' },
   suspended: { kind: 'standing', about: 'suspended', text: 'Too many payments were disputed.' },
   approved: { kind: 'standing', about: 'active', role: 'seller' },
+  refused: {
+    kind: 'standing',
+    about: 'refused',
+    role: 'seller',
+    text: 'We only take local shops.',
+  },
   hidden: { kind: 'hidden', about: '4-0', role: 'seller', text: 'It has no safety mark.' },
   purchase: { kind: 'purchase' },
   failure: { kind: 'failure' },

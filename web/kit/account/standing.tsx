@@ -16,6 +16,7 @@ const restrictions = {
     title: 'Your account is awaiting approval.',
     during: 'until your account is approved',
   },
+  refused: { title: 'Your application was declined.', during: 'unless your account is approved' },
 } as const
 
 export function restrictionOf({ account }: Session): keyof typeof restrictions | undefined {
@@ -27,6 +28,12 @@ export const isRestricted = (session: Session): boolean => restrictionOf(session
 const consequences = {
   buyer: 'You cannot buy anything, but you can still finish your open orders.',
   seller: 'Buyers cannot see your products, but you can still finish your open orders.',
+}
+
+const prospects: Readonly<Record<string, string>> = {
+  unapproved: 'You can add products once the marketplace has approved it.',
+  refused:
+    'You cannot sell here. You can change your shop and ask the marketplace to look again, or delete your account.',
 }
 
 /**
@@ -53,9 +60,7 @@ export function StandingBanner({ session }: Props) {
       <Notice tone={restriction === 'unapproved' ? 'plain' : 'warning'}>
         <p>
           <strong>{restrictions[restriction].title}</strong>{' '}
-          {restriction === 'unapproved'
-            ? 'You can add products once the marketplace has approved it.'
-            : consequences[session.role]}{' '}
+          {prospects[restriction] ?? consequences[session.role]}{' '}
           {restriction === 'deleting' && path !== '/account' && (
             <a href="/account">See what is still open.</a>
           )}

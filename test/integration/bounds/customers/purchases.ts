@@ -130,6 +130,7 @@ export const purchaseStory = story({
     ...['cancelPurchase', 'decideReview', 'admitPurchases', 'openRefund', 'advanceRefund'],
     'openPickupPurchase',
     'countDeclines',
+    'setStanding',
   ] as const,
   async run(group) {
     await group.prepare('createAccount', newAccount())
@@ -211,11 +212,18 @@ export const purchaseStory = story({
       await group.check('small', 'advanceRefund', { ...refund, to })
 
     await group.check('small', 'advancePurchase', stepOf(queued, 'QUEUED', { queueMax: 1_000 }))
+    const [{ lines: longest } = {}] = await group.rows(
+      "SELECT lines FROM state.purchases WHERE state = 'completed'",
+    )
     await group.alter("DELETE FROM state.purchases WHERE state <> 'queued'")
     await group.copyRow(purchases, 199, { id: 'n::text', serial: 'serial + n' })
     await group.alter(`
       INSERT INTO state.tickets SELECT 'standard', n, n FROM generate_series(1, 199) AS n;
       UPDATE state.queues SET lanes = jsonb_set(lanes, '{standard,joined}', '200')`)
     await group.check('large', 'admitPurchases', { ...claim, count: 100 })
+
+    await group.alter('UPDATE state.purchases SET lines = $1', [JSON.stringify(longest)])
+    await group.check('medium', 'setStanding', { account, decision: 'suspend', reason: note })
+    await group.checkTime('large', 5_000, "SELECT FROM state.purchases WHERE state <> 'releasing'")
   },
 })
