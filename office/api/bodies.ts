@@ -57,6 +57,17 @@ export const account = accountName
       .array(z.string())
       .meta({ description: 'Replaced or removed lately, oldest first.' }),
     tier: z.enum(tiers).nullable().meta({ description: 'Null for a seller.' }),
+    looksLike: z
+      .object({
+        marketplace: z.string().nullable(),
+        shop: z.object({ sellerId: fromOne, name: z.string() }).nullable(),
+      })
+      .optional()
+      .meta({
+        description:
+          'When you read or search for a seller who waits for approval: the names that this one ' +
+          'could be taken for.',
+      }),
   })
   .meta({ id: 'ManagedAccount' })
 
@@ -135,6 +146,7 @@ const postage = z.object({
 
 const screening = z.object({
   rule: z.string(),
+  why: z.string().meta({ description: 'What the rule has found, in sentences.' }),
   verdict: z.enum(['allow', 'decline', 'review']),
   lackedFacts: z.boolean().meta({ description: 'It has fired because its facts were unknown.' }),
   limit: z
@@ -143,6 +155,21 @@ const screening = z.object({
     .meta({ description: 'Only under review: what happens if nobody decides.' }),
   decidedBy: z.string().nullable().meta({ description: '`operator` or `time limit`.' }),
   note: z.string(),
+})
+
+const offSale = z.object({
+  itemId,
+  by: z
+    .enum(['item', 'seller'])
+    .meta({ description: 'It is about this item, or all of its seller.' }),
+  text: z.string().meta({ examples: ['Trail Shoe is hidden: Counterfeit'] }),
+})
+
+const hold = z.object({
+  address: orNull(orders.address).meta({ description: 'Null: nothing is to be shipped.' }),
+  pickup: z.array(orders.pickupPlace).meta({ description: 'Where the buyer wants to collect.' }),
+  offSale: z.array(offSale).meta({ description: 'Its items that nobody can buy any more.' }),
+  missing,
 })
 
 export const purchase = z
@@ -159,6 +186,7 @@ export const purchase = z
     payBy: time.nullable().meta({ description: 'Only while it is unpaid: its time limit.' }),
     failure: z.object({ code: z.string(), message: z.string() }).nullable(),
     screening: screening.nullable().meta({ description: 'Null: no rule has fired.' }),
+    hold: hold.optional().meta({ description: 'Only under review: what to know before deciding.' }),
     refunds: z.array(shared.refund).meta({ description: 'The latest 20, oldest first.' }),
     reversals: shared.reversals,
     steps: z.array(z.object({ state: purchaseState, at: time })),
@@ -223,6 +251,7 @@ export type NameAcceptedBody = z.infer<typeof nameAccepted>
 export type ManagedItemBody = z.infer<typeof item>
 export type ReportBody = z.infer<typeof report>
 export type ManagedPurchaseBody = z.infer<typeof purchase>
+export type HoldBody = z.infer<typeof hold>
 export type ManagedOrderBody = z.infer<typeof order>
 export type AccountDetailBody = z.infer<typeof accountDetail>
 export type ItemDetailBody = z.infer<typeof itemDetail>

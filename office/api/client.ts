@@ -135,6 +135,11 @@ function accountMethods(api: ApiClient) {
     ): Account => call('POST /v1/accounts/{role}/{id}/suspend', { params, body, ...options }),
     reinstateAccount: decision('reinstate'),
     approveAccount: decision('approve'),
+    refuseAccount: (
+      params: requests.AccountKey,
+      body: requests.ReasonRequest,
+      options?: WriteOptions,
+    ): Account => call('POST /v1/accounts/{role}/{id}/refuse', { params, body, ...options }),
     /** It is final. It is erased when its open orders have ended, and its balance is 0. */
     deleteAccount: decision('delete'),
     /** Gives a stolen account back to one of its `formerEmails`. ILLEGAL_TRANSITION for another. */

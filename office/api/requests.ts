@@ -121,7 +121,15 @@ export const nameAcceptance = z.strictObject({
 })
 export const hiding = z.strictObject({ reason, wholeListing })
 export const unhiding = z.strictObject({ note, wholeListing })
-export const review = z.strictObject({ approve: flag, note })
+export const review = z.strictObject({
+  approve: flag,
+  note,
+  despite: z
+    .array(field.itemId, { error: 'must be a list' })
+    .max(100, { error: 'must have at most 100 entries' })
+    .default([])
+    .meta({ description: 'The items in `hold.offSale` that you have seen, and approve anyway.' }),
+})
 export const tier = z.strictObject({
   tier: z.enum(tiers, { error: `must be one of: ${tiers.join(', ')}` }),
 })

@@ -2,6 +2,7 @@
 import type { Request } from 'express'
 import * as operations from '../api/operations/marketplace.ts'
 import { find } from '../work/find.ts'
+import { markApplicants } from '../work/look-alikes.ts'
 import { listDueMails, listOutbox, resendMail } from '../work/mails.ts'
 import { overview } from '../work/overview.ts'
 import type { Routes } from './routes.ts'
@@ -11,7 +12,10 @@ export function addOverviewRoutes(
   clusterPage: (request: Request) => string | undefined,
 ): void {
   route(operations.overview, (call, { query }) => overview(call, query))
-  route(operations.find, (call, { query }) => find(call, query.text))
+  route(operations.find, async (call, { query }) => {
+    const found = await find(call, query.text)
+    return { ...found, accounts: await markApplicants(call, found.accounts) }
+  })
   route(operations.links, async (_call, { request }) => ({
     clusterPage: clusterPage(request) ?? null,
   }))

@@ -7,10 +7,12 @@ import { sleep } from '../kit/client-runtime.ts'
 import { toast } from '../kit/frame.tsx'
 import { clientOptions, moneyText } from '../kit/market.ts'
 import { Session } from '../kit/session.ts'
+import { loadWithheldPicturesAs } from '../kit/withheld.ts'
 import { abridged, hasCode, isolated } from '../kit/words.ts'
 
 export const seller = createSellerClient(clientOptions)
 export const session = new Session('seller', seller)
+loadWithheldPicturesAs(seller)
 
 /** Items as they are now, if they have changed since a list was loaded. Null: it is removed. */
 export const changedItems = signal<ReadonlyMap<string, ItemBody | null>>(new Map())

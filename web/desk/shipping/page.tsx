@@ -2,6 +2,7 @@
 import { Plus } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
+import { isApplicant } from '../../../common/office/standing.ts'
 import { OTHER_COUNTRIES, shippingLimits } from '../../../common/orders/shipping.ts'
 import type { StoreBody } from '../../../common/stores.ts'
 import type { ShippingTermsBody } from '../../../roles/api/orders.ts'
@@ -29,7 +30,7 @@ import { Zone } from './zone.tsx'
 import './shipping.css'
 
 /** New sellers can get ready while they wait for approval. */
-const isStopped = (): boolean => (restrictionOf(session) ?? 'unapproved') !== 'unapproved'
+const isStopped = (): boolean => !isApplicant(restrictionOf(session) ?? 'unapproved')
 
 export function ShippingPage() {
   const loaded = useLoad('', () =>

@@ -1,6 +1,7 @@
 /** Warns a seller whose shop's name looks like that of another shop, or of the marketplace. */
 import { useEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
+import { isApplicant } from '../../../common/office/standing.ts'
 import type { NameCheckBody } from '../../../seller/api/shop.ts'
 import { restrictionOf } from '../../kit/account/standing.tsx'
 import { Notice } from '../../kit/components.tsx'
@@ -58,7 +59,7 @@ export function NameWarning({ name }: { readonly name: string }) {
 /** For the present name, however the seller came by it. The shop's own page has `NameWarning`. */
 export function NameBanner() {
   const { path } = useLocation()
-  const mayRename = (restrictionOf(session) ?? 'unapproved') === 'unapproved'
+  const mayRename = isApplicant(restrictionOf(session) ?? 'unapproved')
   const isShown = mayRename && path !== '/shop'
   const found = useLikeness(isShown ? session.account.value?.name : undefined)
   if (found === undefined) return null

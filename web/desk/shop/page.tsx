@@ -1,6 +1,7 @@
 /** Your shop: what the public reads about the seller, and a link to where it does. */
 import { ExternalLink, ImageUp, Trash2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
+import { isApplicant } from '../../../common/office/standing.ts'
 import { SHOP_LOGO_MAX_BYTES, SHOP_LOGO_SIDE_PIXELS } from '../../../common/shops.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import { Section } from '../../kit/account/parts.tsx'
@@ -10,6 +11,7 @@ import { PictureButton } from '../../kit/files.tsx'
 import { Heading, toast } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
 import { serverInUse, settings } from '../../kit/market.ts'
+import { useWithheld } from '../../kit/withheld.ts'
 import { shrink } from '../../kit/shrink.ts'
 import { fieldProblem, problemText } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
@@ -31,7 +33,7 @@ export function ShopPage() {
       </Heading>
       <Notice tone="plain">
         <strong>
-          {restrictionOf(session) === 'unapproved'
+          {isApplicant(restrictionOf(session))
             ? 'Everything on this page is public once your account is approved.'
             : 'Everything on this page is public.'}
         </strong>{' '}
@@ -58,6 +60,9 @@ const logoShape = {
 
 function Logo({ shop }: { readonly shop: ShopBody }) {
   const [logo, setLogo] = useState(shop.logo)
+  const url = logo && serverInUse.value + logo
+  const withheld = useWithheld(isRestricted(session) ? url : undefined)
+  const shown = isRestricted(session) ? withheld : url
   const { isBusy, error, run } = useAction()
   const pick = (file: File) =>
     run(async () => {
@@ -73,7 +78,7 @@ function Logo({ shop }: { readonly shop: ShopBody }) {
   return (
     <Section title="Logo" note="A square picture looks best. A large one is made smaller.">
       <div class="row">
-        {logo && <img class="own-logo" src={serverInUse.value + logo} alt="Your logo" />}
+        {shown && <img class="own-logo" src={shown} alt="Your logo" />}
         <PictureButton
           text={logo ? 'Change logo' : 'Add logo'}
           input={{ 'aria-label': 'Logo file' }}

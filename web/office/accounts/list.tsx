@@ -7,7 +7,7 @@ import { office } from '../office.ts'
 import { countOf } from '../overview/waiting.tsx'
 import { Entry, List, type Tab, Tabbed, Words } from '../parts/layout.tsx'
 import { Party } from '../parts/links.tsx'
-import { Approve } from './actions.tsx'
+import { Approve, Likeness, Refuse } from './actions.tsx'
 import { LookAlikes } from './look-alikes.tsx'
 
 const lists = [
@@ -102,10 +102,12 @@ export function accountRow(account: ManagedAccountBody) {
         <>
           <StandingBadge account={account} />
           <Approve account={account} />
+          <Refuse account={account} />
         </>
       }
     >
-      {standing === 'suspended' && <Words text={reason} />}
+      {(standing === 'suspended' || standing === 'refused') && <Words text={reason} />}
+      {account.looksLike && <Likeness account={account} />}
     </Entry>
   )
 }
@@ -118,5 +120,6 @@ function StandingBadge({
 }) {
   if (deletion !== null) return <Badge>{deletion === 'done' ? 'Deleted' : 'Being deleted'}</Badge>
   if (standing === 'suspended') return <Badge tone="bad">Suspended</Badge>
+  if (standing === 'refused') return <Badge>Declined</Badge>
   return standing === 'unapproved' ? <Badge tone="warning">Awaiting approval</Badge> : null
 }

@@ -15,6 +15,7 @@ import { Party, PurchaseLink, Seller } from '../parts/links.tsx'
 import { LostPayments } from './lost-payments.tsx'
 import { Problems } from './problems.tsx'
 import { limitText, stateOf } from './words.ts'
+import { Hold } from './screening.tsx'
 
 const purchaseLists = [
   {
@@ -190,9 +191,10 @@ export function purchaseRow(purchase: ManagedPurchaseBody) {
     >
       {screening && (
         <small>
-          Rule: <bdi>{screening.rule}</bdi>. {screening.limit && limitText(screening.limit)}
+          <bdi>{screening.why}</bdi> {screening.limit && limitText(screening.limit)}
         </small>
       )}
+      {purchase.hold && <Hold hold={purchase.hold} />}
     </Entry>
   )
 }

@@ -12,6 +12,7 @@ type Label = { readonly text: string; readonly tone: Tone }
 const endings: Readonly<Record<string, Label>> = {
   PURCHASE_REFUSED: { text: 'Declined', tone: 'bad' },
   PURCHASE_CANCELLED: { text: 'Cancelled', tone: 'plain' },
+  ACCOUNT_RESTRICTED: { text: 'Cancelled', tone: 'plain' },
   PURCHASE_EXPIRED: { text: 'Expired', tone: 'plain' },
 }
 

@@ -41,6 +41,8 @@ export async function moderation(scene: Scene, lamp: string): Promise<void> {
   await seller('create-account', 'di', ...password)
   await agora('settings set', '--approve-sellers', 'no', '--require-setup', 'no')
   await agora('accounts waiting')
+  await agora('accounts refuse', 'seller', 'di', ...reason)
+  await agora('accounts reinstate', 'seller', 'di')
   await agora('accounts approve', 'seller', 'di')
   await seller('shop set', '--name', (await agora('accounts show', 'seller', 'ada')).account.name)
   await agora('accounts look-alikes')
