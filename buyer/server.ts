@@ -106,6 +106,11 @@ const ports: Ports = {
   }),
   hasDied: (claimedBy) => hasDied(claimedBy, config.buyerServers),
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),
+  async hasHiddenItem({ lines }, deadline) {
+    const ids = lines.map(({ itemId }) => itemId)
+    const { items } = await groups.products.getItems({ context: {}, ids }, { deadline })
+    return items.some(({ isRemoved }) => isRemoved)
+  },
   boughtTogether: createBoughtTogether(groups.products),
   tellOperator: (purchaseId, details) =>
     logger.error({ purchaseId }, `${details}. To compare all payments: ./agora audit`),

@@ -107,11 +107,16 @@ export async function capture(purchase: Purchase, { ports, retry }: Context): Pr
   }
 }
 
-/** A server can claim a purchase under review only when its time limit has passed. */
-export async function endReview(purchase: Purchase): Promise<Step> {
+/**
+ * A server can claim a purchase under review only when its time limit has passed. Only a person
+ * approves one with an item that was hidden meanwhile.
+ */
+export async function endReview(purchase: Purchase, { ports, retry }: Context): Promise<Step> {
   assert(purchase.screening !== undefined, 'a rule has asked for the review')
   const screening: Screening = { ...purchase.screening, decidedBy: 'time limit' }
-  if (screening.approvesAtLimit) return { to: 'approved', screening }
+  const hasHiddenItem = () =>
+    retry(async (attempt) => await ports.hasHiddenItem?.(purchase, attempt))
+  if (screening.approvesAtLimit && !(await hasHiddenItem())) return { to: 'approved', screening }
   return { to: 'releasing', failure: refused, screening }
 }
 

@@ -306,6 +306,8 @@ export type Ports = Providers & {
   boughtTogether(purchase: Purchase): readonly Suggestion[]
   /** Whether a call with a card would fail now. Without it, every purchase tries. */
   isPaymentDown?(): Promise<boolean>
+  /** Whether buyers can no longer open one of its items, such as a hidden one. */
+  hasHiddenItem?(purchase: Purchase, deadline: Deadline): Promise<boolean>
   /** Whether the server that has taken this claim seems to have died. It does not fail. */
   hasDied?(claimedBy: string): Promise<boolean>
   /** For what only a person can set right. `details` are not for buyers or sellers. */

@@ -19,7 +19,12 @@ it('of the writes about accounts and money, only three need no codes [X11]', () 
     .flatMap((module) => Object.values(module) as Operation[])
     .filter(({ method }) => method !== 'get')
   const without = writes.filter((one) => !needsCodes(one)).map(({ id }) => id)
-  expect(without.sort()).toEqual(['acceptName', 'approveAccount', 'suspendAccount'])
+  expect(without.sort()).toEqual([
+    'acceptName',
+    'approveAccount',
+    'refuseAccount',
+    'suspendAccount',
+  ])
 })
 
 it.each<[string | undefined, PaymentMode | undefined, boolean]>([

@@ -23,6 +23,7 @@ const harmless: ReadonlySet<Operation> = new Set<Operation>([
   operators.turnOnTotp,
   operators.turnOffTotp,
   accounts.approveAccount,
+  accounts.refuseAccount,
   accounts.suspendAccount,
   accounts.acceptName,
   items.hideItem,

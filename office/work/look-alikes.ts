@@ -1,12 +1,14 @@
 /** The shops whose names look like that of another shop, or of the marketplace. */
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
+import { pagesOf } from '../../common/pages.ts'
 import { acceptedName, acceptNameAction } from '../../common/shops.ts'
 import { mixedScripts } from '../../common/unicode.ts'
 import type { LookAlikes__Output, NamedShop__Output } from '../../db-customers/api.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
+import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { timeOf } from '../../roles/server/wire.ts'
-import type { LookAlikeBody, NameAcceptedBody } from '../api/bodies.ts'
+import type { LookAlikeBody, ManagedAccountBody, NameAcceptedBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
 import { readAccount } from './accounts.ts'
 import { withAuditLog } from './audit-log.ts'
@@ -44,6 +46,34 @@ export async function listLookAlikes(
     isOtherFirst,
   }))
   return pageOf(await Promise.all(items), '/v1/look-alikes', query, nextCursor)
+}
+
+/** Adds `looksLike` to those who wait for approval, and are on that list. */
+export async function markApplicants(
+  call: OfficeCall,
+  accounts: readonly ManagedAccountBody[],
+): Promise<ManagedAccountBody[]> {
+  const waits = ({ standing }: ManagedAccountBody): boolean => standing === 'unapproved'
+  const ids = accounts.filter(waits).map(({ id }) => id)
+  if (ids.length === 0) return [...accounts]
+  const marks = new Map<number, ManagedAccountBody['looksLike']>()
+  // A page begins below its cursor.
+  const pages = pagesOf((cursor) =>
+    readLookAlikes(call, { cursor: cursor || String(Math.max(...ids) + 1), limit: PAGE_LIMIT_MAX }),
+  )
+  for await (const { lookAlikes, marketplaceName, nextCursor } of pages) {
+    for (const { shop, other, isLikeMarketplace } of lookAlikes) {
+      marks.set(shop?.sellerId ?? 0, {
+        marketplace: isLikeMarketplace ? marketplaceName : null,
+        shop: other && { sellerId: other.sellerId, name: other.name },
+      })
+    }
+    if (Number(nextCursor) <= Math.min(...ids)) break
+  }
+  return accounts.map((account) => {
+    const looksLike = waits(account) ? marks.get(account.id) : undefined
+    return looksLike ? { ...account, looksLike } : account
+  })
 }
 
 /**

@@ -2,13 +2,16 @@
 import type { Purchase } from '../../buyer/purchase/ports.ts'
 import { purchaseIn, purchaseOf } from '../../buyer/purchase/services.ts'
 import { factTypes, gatherFacts, type Subject } from '../../buyer/screening/facts.ts'
+import { whyScreened } from '../../buyer/screening/words.ts'
+import { AppError } from '../../common/errors.ts'
 import { isAtPickup } from '../../common/ledger/modes.ts'
 import { postageLeftIn, sumOfPostage } from '../../common/orders/shipping.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { refundLists, timeOf } from '../../roles/server/wire.ts'
-import type { ManagedPurchaseBody, PurchaseDetailBody } from '../api/bodies.ts'
+import type { HoldBody, ManagedPurchaseBody, PurchaseDetailBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
+import { readHold, readOffSale } from './holds.ts'
 import { buyerOf, lookUpNames, type NameOf, sellerOf } from './names.ts'
 import { checked, type OfficeCall, Parts, pageOf } from './office.ts'
 import { orderBodies } from './orders.ts'
@@ -24,10 +27,23 @@ export async function purchaseBody(
   call: OfficeCall,
   purchase: Purchase,
 ): Promise<ManagedPurchaseBody> {
-  return bodyOf(purchase, await namesIn(call, [purchase]))
+  return await withHold(call, purchase, await namesIn(call, [purchase]))
 }
 
-function bodyOf(purchase: Purchase, nameOf: NameOf): ManagedPurchaseBody {
+async function withHold(
+  call: OfficeCall,
+  purchase: Purchase,
+  nameOf: NameOf,
+): Promise<ManagedPurchaseBody> {
+  const hold = await readHold(call, purchase)
+  return { ...bodyOf(purchase, nameOf, hold), ...(hold && { hold }) }
+}
+
+function bodyOf(
+  purchase: Purchase,
+  nameOf: NameOf,
+  hold: HoldBody | undefined,
+): ManagedPurchaseBody {
   const { id, state, total, cardLast4, failure = null, transitions } = purchase
   const lines = purchase.lines.map(({ itemId, quantity, refunded, ceiling, reserved }) => ({
     itemId,
@@ -66,19 +82,23 @@ function bodyOf(purchase: Purchase, nameOf: NameOf): ManagedPurchaseBody {
     buyer: nameOf(buyerOf(purchase)),
     refundable: { ...total, amount: state === 'completed' ? Math.max(0, left) : 0 },
     payBy: state === 'unpaid' ? timeOf(purchase.claimExpiresAtMs) : null,
-    screening: screeningOf(purchase),
+    screening: screeningOf(purchase, hold),
     ...refundLists(purchase.refunds),
     steps: transitions.map((step) => ({ state: step.state, at: timeOf(step.atMs) })),
     createdAt: timeOf(transitions[0]?.atMs ?? 0),
   }
 }
 
-function screeningOf(purchase: Purchase): ManagedPurchaseBody['screening'] {
+function screeningOf(
+  purchase: Purchase,
+  hold: HoldBody | undefined,
+): ManagedPurchaseBody['screening'] {
   if (purchase.screening === undefined) return null
-  const { approvesAtLimit: approves, decidedBy, ...rest } = purchase.screening
+  const { approvesAtLimit, decidedBy, ...rest } = purchase.screening
+  const approves = approvesAtLimit && !hold?.offSale.length
   const at = timeOf(purchase.claimExpiresAtMs)
   const limit = purchase.state === 'review' ? { at, approves } : null
-  return { ...rest, limit, decidedBy: decidedBy || null }
+  return { ...rest, why: whyScreened(rest, purchase.facts), limit, decidedBy: decidedBy || null }
 }
 
 /** PURCHASE_NOT_FOUND */
@@ -134,22 +154,32 @@ export async function listPurchases(
     : customers.listPurchases({ ...request, buyerId }, call.withDeadline()))
   const purchases = page.purchases.map(purchaseOf)
   const nameOf = await namesIn(call, purchases)
-  const bodies = purchases.map((purchase) => bodyOf(purchase, nameOf))
+  const bodies = await Promise.all(purchases.map((purchase) => withHold(call, purchase, nameOf)))
   return pageOf(bodies, '/v1/purchases', query, page.nextCursor)
 }
 
-/** A buyer server ends the purchase afterwards. ILLEGAL_TRANSITION unless it is under review. */
+/**
+ * A buyer server ends the purchase afterwards. ILLEGAL_TRANSITION unless it is under review, and for
+ * an approval that overlooks an item that is off sale.
+ */
 export async function decideReview(
   call: OfficeCall,
   purchaseId: string,
   request: requests.ReviewRequest,
 ): Promise<ManagedPurchaseBody> {
-  const { approve, note } = checked(requests.review, request)
+  const { approve, note, despite } = checked(requests.review, request)
+  const purchase = await readPurchase(call, purchaseId)
+  const offSale = approve && purchase.state === 'review' ? await readOffSale(call, purchase) : []
+  const unseen = offSale.find(({ itemId }) => !despite.includes(itemId))
+  if (unseen !== undefined) {
+    const message = `Nothing is approved. Look at the purchase again, because ${unseen.text}`
+    throw new AppError('ILLEGAL_TRANSITION', { message })
+  }
   const entry = {
     action: approve ? 'approve purchase' : 'refuse purchase',
     subject: `purchase ${purchaseId}`,
     note,
-    account: buyerOf(await readPurchase(call, purchaseId)),
+    account: buyerOf(purchase),
   }
   const decided = await withAuditLog(call, entry, ({ context }) => {
     const decision = { context: context('decide'), purchaseId, approve, note }

@@ -9,8 +9,8 @@ import { checked, type OfficeCall } from './office.ts'
 import { finishing, withAuditLog } from './audit-log.ts'
 
 type Decision = {
-  readonly decision: 'suspend' | 'reinstate' | 'approve'
-  /** The account's holder sees it only with a suspension. */
+  readonly decision: 'suspend' | 'reinstate' | 'approve' | 'refuse'
+  /** The account's holder sees it only with a suspension or a refusal. */
   readonly note: string
 }
 
@@ -39,6 +39,16 @@ export async function approveAccount(
   return await decide(call, key, { decision: 'approve', ...checked(requests.withNote, request) })
 }
 
+/** The applicant sees the reason. Reinstating lets her wait for approval again. */
+export async function refuseAccount(
+  call: OfficeCall,
+  key: requests.AccountKey,
+  request: requests.ReasonRequest,
+): Promise<ManagedAccountBody> {
+  const { reason } = checked(requests.withReason, request)
+  return await decide(call, key, { decision: 'refuse', note: reason })
+}
+
 async function decide(
   call: OfficeCall,
   key: requests.AccountKey,
@@ -48,8 +58,9 @@ async function decide(
   const account = { role, id }
   const entry = { action: `${decision} account`, subject: subjectOf(account), note, account }
   const isSuspension = decision === 'suspend'
+  const reason = isSuspension || decision === 'refuse' ? note : ''
   return await withAuditLog(call, entry, async ({ context }) => {
-    const decided = { account: keyMessage(account), decision, reason: isSuspension ? note : '' }
+    const decided = { account: keyMessage(account), decision, reason }
     await call.office.customers.setStanding(
       { ...decided, context: context('decide') },
       call.withDeadline(),

@@ -34,7 +34,9 @@ export const suspendAccount = define({
   path: '/v1/accounts/{role}/{id}/suspend',
   id: 'suspendAccount',
   summary: 'Suspend an account. Its holder sees the reason',
-  description: "It succeeds once a seller's items are off sale. Open orders go on.",
+  description:
+    "It succeeds once a seller's items are off sale. A buyer's purchases end unless they are " +
+    'paid. Open orders go on.',
   body: requests.withReason,
 })
 
@@ -42,7 +44,7 @@ export const reinstateAccount = define({
   ...decision,
   path: '/v1/accounts/{role}/{id}/reinstate',
   id: 'reinstateAccount',
-  summary: 'End a suspension',
+  summary: 'End a suspension, or take a refusal back',
   body: requests.withNote,
   problems: [...problems, 'ILLEGAL_TRANSITION'],
 })
@@ -53,6 +55,16 @@ export const approveAccount = define({
   id: 'approveAccount',
   summary: 'Approve a new seller',
   body: requests.withNote,
+  problems: [...problems, 'ILLEGAL_TRANSITION'],
+})
+
+export const refuseAccount = define({
+  ...decision,
+  path: '/v1/accounts/{role}/{id}/refuse',
+  id: 'refuseAccount',
+  summary: 'Refuse a new seller, who sees the reason',
+  description: 'If you reinstate the account, it waits for approval again.',
+  body: requests.withReason,
   problems: [...problems, 'ILLEGAL_TRANSITION'],
 })
 
@@ -95,7 +107,7 @@ export const listLookAlikes = define({
   summary: "List the shops whose names look like another shop's, or the marketplace's",
   description:
     'Of two shops, it lists the one that took its present name later. Accepted names, and ' +
-    'suspended and deleted sellers, are left out. The newest sellers come first.',
+    'suspended, refused and deleted sellers, are left out. The newest sellers come first.',
   query: requests.page,
   answer: page(lookAlike),
 })

@@ -32,7 +32,9 @@ export const decideReview = define({
   path: '/v1/purchases/{id}/review',
   id: 'decideReview',
   summary: 'Approve or refuse a purchase that is under review',
-  description: 'A buyer server ends the purchase within seconds.',
+  description:
+    'A buyer server ends the purchase within seconds. An approval is refused while `hold.offSale` ' +
+    'has an item that `despite` does not name.',
   params: requests.purchaseKey,
   body: requests.review,
   answer: purchase,

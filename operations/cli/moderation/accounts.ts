@@ -1,11 +1,18 @@
 /** The commands of `./agora accounts`. */
 import type { AccountRole } from '../../../common/office/standing.ts'
 import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
-import { accountNamed, listAccounts, recoverAccount } from '../../../office/work/accounts.ts'
+import {
+  accountNamed,
+  listAccounts,
+  readAccount,
+  recoverAccount,
+} from '../../../office/work/accounts.ts'
+import { markApplicants } from '../../../office/work/look-alikes.ts'
 import { shopFields } from '../../../roles/cli/shop.ts'
 import { find as findAnything, getAccount } from '../../../office/work/find.ts'
 import * as standing from '../../../office/work/standing.ts'
-import { describeFields, printResult, shownTime } from '../../../roles/cli/output.ts'
+import { oneLine } from '../../../platform/terminal/style.ts'
+import { describeFields, printResult, say, shownTime } from '../../../roles/cli/output.ts'
 import type { ListFlags } from '../flags.ts'
 import * as columns from '../columns.ts'
 import { printList, readList, sayMissing, section } from '../print.ts'
@@ -24,6 +31,19 @@ function erasedWhen(role: AccountRole): string {
 const isBeingDeleted = ({ deletion }: ManagedAccountBody): boolean =>
   deletion !== null && deletion !== 'done'
 
+function likenessText({ looksLike }: ManagedAccountBody): string {
+  const { marketplace, shop } = looksLike ?? {}
+  const ofShop = shop && `${shop.name} (seller ${shop.sellerId})`
+  return [marketplace && 'the marketplace', ofShop].filter(Boolean).join(', and ')
+}
+
+async function marked(
+  connection: Connection,
+  account: ManagedAccountBody,
+): Promise<ManagedAccountBody> {
+  return (await markApplicants(connection.call(), [account]))[0] ?? account
+}
+
 export async function suspend(
   connection: Connection,
   named: Named,
@@ -31,7 +51,10 @@ export async function suspend(
 ): Promise<void> {
   const key = await accountNamed(connection.call(), named)
   const account = await standing.suspendAccount(connection.call(), key, reasonOf(flags))
-  const effect = key.role === 'seller' ? 'their items are off sale' : 'cannot buy'
+  const effect =
+    key.role === 'seller'
+      ? 'their items are off sale'
+      : 'cannot buy. Purchases that are not paid yet are cancelled'
   printResult(
     connection,
     account,
@@ -46,7 +69,9 @@ export async function reinstate(
 ): Promise<void> {
   const key = await accountNamed(connection.call(), named)
   const account = await standing.reinstateAccount(connection.call(), key, noteOf(flags))
-  const text = `The ${key.role} ${account.username} is not suspended any more.`
+  const state =
+    account.standing === 'unapproved' ? 'waits for approval again' : 'is not suspended any more'
+  const text = `The ${key.role} ${account.username} ${state}.`
   const deletion = ` The deletion goes on: the account is erased ${erasedWhen(key.role)}.`
   printResult(connection, account, isBeingDeleted(account) ? text + deletion : text)
 }
@@ -57,8 +82,24 @@ export async function approve(
   flags: ReasonFlags,
 ): Promise<void> {
   const key = await accountNamed(connection.call(), named)
+  const likeness = likenessText(await marked(connection, await readAccount(connection.call(), key)))
   const account = await standing.approveAccount(connection.call(), key, noteOf(flags))
   printResult(connection, account, `The ${key.role} ${account.username} is approved.`)
+  if (likeness)
+    say(
+      `Its name, ${oneLine(account.name)}, looks like ${oneLine(likeness)}. See ./agora accounts look-alikes`,
+    )
+}
+
+export async function refuse(
+  connection: Connection,
+  named: Named,
+  flags: ReasonFlags,
+): Promise<void> {
+  const key = await accountNamed(connection.call(), named)
+  const account = await standing.refuseAccount(connection.call(), key, reasonOf(flags))
+  const text = `The ${key.role} ${account.username} is refused. \`./agora accounts reinstate\` takes that back.`
+  printResult(connection, account, text)
 }
 
 export async function recover(connection: Connection, named: Named, email: string): Promise<void> {
@@ -85,7 +126,8 @@ export async function remove(
 
 export async function show(connection: Connection, named: Named): Promise<void> {
   const found = await getAccount(connection.call(), await accountNamed(connection.call(), named))
-  const { account, purchases, items, orders, actions, shop } = found
+  const { purchases, items, orders, actions, shop } = found
+  const account = await marked(connection, found.account)
   const formerNames = shop?.formerNames.map(({ name, until }) => `${name} (${shownTime(until)})`)
   const page = {
     ...(shop && shopFields(shop)),
@@ -94,6 +136,7 @@ export async function show(connection: Connection, named: Named): Promise<void> 
   const fields = describeFields({
     [account.role]: `${account.username} (id ${account.id})`,
     name: account.name,
+    ...(account.looksLike && { 'looks like': likenessText(account) }),
     since: shownTime(account.createdAt),
     email: account.email ?? 'none',
     ...(account.pendingEmail && { unconfirmed: account.pendingEmail }),
@@ -110,7 +153,7 @@ export async function show(connection: Connection, named: Named): Promise<void> 
     ...section(connection, 'Latest orders', orders.items, columns.orderColumns),
     ...section(connection, 'Latest entries of the record', actions.items, columns.actionColumns),
   ]
-  printResult(connection, found, [fields, ...sections].join('\n\n'))
+  printResult(connection, { ...found, account }, [fields, ...sections].join('\n\n'))
   sayMissing(found)
 }
 
@@ -137,5 +180,7 @@ export async function waiting(connection: Connection, flags: ListFlags): Promise
   const found = await readList(flags, (page) =>
     listAccounts(connection.call(), { ...page, ...filters }),
   )
-  printList(connection, found, accountColumns, 'No seller waits for approval.')
+  const items = await markApplicants(connection.call(), found.items)
+  const shown = [...accountColumns, { title: 'looks like', value: likenessText }]
+  printList(connection, { ...found, items }, shown, 'No seller waits for approval.')
 }

@@ -106,7 +106,7 @@ function addBucketCommands(parent: Command): void {
 }
 
 function addAccountCommands(parent: Command): void {
-  type Work = 'show' | 'suspend' | 'reinstate' | 'approve' | 'remove'
+  type Work = 'show' | 'suspend' | 'reinstate' | 'approve' | 'refuse' | 'remove'
   const add = (name: string, work: Work, description: string): Command =>
     addOfficeCommand(parent, name, description)
       .addArgument(roleArgument())
@@ -121,7 +121,7 @@ function addAccountCommands(parent: Command): void {
     '--reason <text>',
     'why; its holder sees it',
   )
-  add('reinstate', 'reinstate', 'end a suspension').option(...forAuditLog)
+  add('reinstate', 'reinstate', 'end a suspension, or take a refusal back').option(...forAuditLog)
   addOfficeCommand(parent, 'recover', 'give an account back to a former or unproven email address')
     .addArgument(roleArgument())
     .argument('<username>')
@@ -135,6 +135,10 @@ function addAccountCommands(parent: Command): void {
     runConnected(flags, async (connection) => (await accounts()).waiting(connection, flags)),
   )
   add('approve', 'approve', 'let a new seller offer items').option(...forAuditLog)
+  add('refuse', 'refuse', 'turn a new seller down').requiredOption(
+    '--reason <text>',
+    'why; the seller sees it',
+  )
   addListCommand(parent, 'look-alikes', 'list the shops whose names look like another').action(
     (flags) =>
       runConnected(flags, async (connection) => (await lookAlikes()).list(connection, flags)),

@@ -28,10 +28,13 @@ export function addPurchaseCommands(program: Command): void {
     refuse: 'refuse a purchase under review; its buyer is not charged',
   }
   for (const [name, description] of Object.entries(verdicts)) {
-    add(screening, `${name} <purchase>`, description)
+    const approve = name === 'approve'
+    const command = add(screening, `${name} <purchase>`, description)
+    if (approve) command.option('--anyway', 'even if an item is hidden, or its seller suspended')
+    command
       .option('--note <text>', 'why; the buyer does not see it', '')
-      .action((purchaseId: string, { note, ...flags }) => {
-        const decision = { purchaseId, approve: name === 'approve', note: note.normalize() }
+      .action((purchaseId: string, { note, anyway = false, ...flags }) => {
+        const decision = { purchaseId, approve, anyway, note: note.normalize() }
         return runConnected(flags, async (connection) =>
           (await reviews()).decide(connection, decision),
         )

@@ -2,8 +2,13 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Purchase } from '../../../buyer/purchase/ports.ts'
 import { factTypes, gatherFacts, type Subject } from '../../../buyer/screening/facts.ts'
+import { whyScreened } from '../../../buyer/screening/words.ts'
+import { AppError } from '../../../common/errors.ts'
 import { formatMoney } from '../../../common/money.ts'
+import { addressLines } from '../../../common/orders/address.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
+import type { HoldBody } from '../../../office/api/bodies.ts'
+import { readHold, readOffSale } from '../../../office/work/holds.ts'
 import { decideReview, readPurchase } from '../../../office/work/purchases.ts'
 import { finishing } from '../../../office/work/audit-log.ts'
 import { terminalWidth } from '../../../platform/terminal/style.ts'
@@ -39,23 +44,51 @@ function ruleText({ screening }: Purchase): string {
   return screening.lackedFacts ? `${screening.rule} (its facts were unknown)` : screening.rule
 }
 
-function outcomeText({ state, screening, claimExpiresAtMs }: Purchase): string {
+function outcomeText({ state, screening, claimExpiresAtMs, hold }: Explained): string {
   if (screening === undefined) return state
   const { verdict, decidedBy, approvesAtLimit } = screening
   if (state === 'review') {
-    return `will be ${approvesAtLimit ? 'approved' : 'refused'} at ${timeText(claimExpiresAtMs)}`
+    const approves = approvesAtLimit && !hold?.offSale.length
+    return `will be ${approves ? 'approved' : 'refused'} at ${timeText(claimExpiresAtMs)}`
   }
   if (verdict === 'decline') return 'declined'
   return decidedBy === '' ? state : `${state}, by the ${decidedBy}`
+}
+
+type Explained = Purchase & { readonly why?: string; readonly hold?: HoldBody }
+
+async function explained(connection: Connection, purchase: Purchase): Promise<Explained> {
+  const { screening, facts } = purchase
+  const hold = await readHold(connection.call(), purchase)
+  return {
+    ...purchase,
+    ...(screening && { why: whyScreened(screening, facts) }),
+    ...(hold && { hold }),
+  }
+}
+
+function explanation({ why, hold }: Explained): Record<string, string | string[]> {
+  if (hold === undefined) return why ? { why } : {}
+  const { address, pickup, offSale, missing } = hold
+  const places = [
+    ...(address ? [addressLines(address).join(', ')] : []),
+    ...pickup.map(({ name, where }) => `pickup at ${name}, ${where}`),
+  ]
+  const warnings = [...offSale.map(({ text }) => text), ...missing]
+  return {
+    ...(why && { why }),
+    'goes to': places.length > 0 ? places : 'no address is known',
+    ...(warnings.length > 0 && { warning: warnings }),
+  }
 }
 
 export async function list(
   connection: Connection,
   { all = false, limit }: { readonly all?: boolean; readonly limit: number },
 ): Promise<void> {
-  const found: Purchase[] = []
+  const found: Explained[] = []
   for await (const one of browse(connection, all ? 'SCREENED' : 'UNDER_REVIEW', limit))
-    found.push(one)
+    found.push(await explained(connection, one))
   if (found.length === 0 && !connection.json) {
     return say(all ? 'No rule has fired yet.' : 'No purchase is under review. For others: --all')
   }
@@ -64,12 +97,16 @@ export async function list(
     { title: 'rule', value: ruleText, mayCut: true },
     { title: all ? 'outcome' : 'if nobody decides', value: outcomeText },
   ]
-  printResult(connection, found, formatTable(found, columns, { width: terminalWidth() }))
+  const held = found
+    .filter(({ hold }) => hold)
+    .map((one) => describeFields({ purchase: one.id, ...explanation(one) }))
+  const table = formatTable(found, columns, { width: terminalWidth() })
+  printResult(connection, found, [table, ...held].join('\n\n'))
   if (found.length === limit) say('There may be more: --limit')
 }
 
 export async function show(connection: Connection, purchaseId: string): Promise<void> {
-  const purchase = await readPurchase(connection.call(), purchaseId)
+  const purchase = await explained(connection, await readPurchase(connection.call(), purchaseId))
   const { state, screening, failure, buyerId: id } = purchase
   const { account } = await connection.customers.getAccount(
     { context: {}, role: 'BUYER', id },
@@ -87,6 +124,7 @@ export async function show(connection: Connection, purchaseId: string): Promise<
     state: failure ? `${state}: ${failure.code}` : state,
     ...(failure?.message && { failure: failure.message }),
     rule: ruleText(purchase),
+    ...explanation(purchase),
     ...(screening && {
       [state === 'review' ? 'if nobody decides' : 'outcome']: outcomeText(purchase),
     }),
@@ -106,12 +144,30 @@ export async function show(connection: Connection, purchaseId: string): Promise<
   printResult(connection, { ...purchase, facts }, text)
 }
 
-export async function decide(
+type Decision = {
+  readonly purchaseId: string
+  readonly approve: boolean
+  readonly anyway: boolean
+  readonly note: string
+}
+
+/** The items that are off sale. ILLEGAL_TRANSITION if there are any, unless `anyway` is set. */
+async function acceptedItems(
   connection: Connection,
-  decision: { readonly purchaseId: string; readonly approve: boolean; readonly note: string },
-): Promise<void> {
-  const { purchaseId, ...verdict } = decision
-  await decideReview(connection.call(), purchaseId, verdict)
+  { purchaseId, anyway }: Decision,
+): Promise<string[]> {
+  const purchase = await readPurchase(connection.call(), purchaseId)
+  const offSale = purchase.state === 'review' ? await readOffSale(connection.call(), purchase) : []
+  if (anyway || offSale.length === 0) return [...new Set(offSale.map(({ itemId }) => itemId))]
+  const reasons = offSale.map(({ text }) => text).join('; ')
+  const message = `Nothing is approved. Refuse the purchase, or add --anyway. ${reasons}`
+  throw new AppError('ILLEGAL_TRANSITION', { message })
+}
+
+export async function decide(connection: Connection, decision: Decision): Promise<void> {
+  const { purchaseId, approve, note } = decision
+  const despite = approve ? await acceptedItems(connection, decision) : []
+  await decideReview(connection.call(), purchaseId, { approve, note, despite })
   let purchase = await finishing('The review is decided.', () =>
     readPurchase(connection.call(), purchaseId),
   )

@@ -42,6 +42,7 @@ async function routesOf({ offices: [{ url, app }] }: OfficeMarket) {
 /** By the end of the route. With a session, most of these would change something. */
 const bodies = {
   '/suspend': { reason: 'Fraud.' },
+  '/refuse': { reason: 'Fraud.' },
   '/hide': { reason: 'Fraud.' },
   '/tier': { tier: 'premium' },
   '/review': { approve: true },

@@ -6,6 +6,7 @@ import { atPickupRules } from './at-pickup.ts'
 import { balanceRules } from './balances.ts'
 import { commandRules } from './commands.ts'
 import { type OfficeMarket, openOfficeMarket } from './fixture.ts'
+import { applicantRules, heldRules, withheldPictureRules } from './held.ts'
 import { lapseRules } from './lapses.ts'
 import { lookAlikeRules } from './look-alikes.ts'
 import { lostPaymentRules } from './lost-payments.ts'
@@ -38,8 +39,11 @@ describe.concurrent('purchases', () => purchaseRules(here))
 describe.concurrent('items and accounts', () => moderationRules(here))
 describe.concurrent('orders', () => orderDecisionRules(here))
 describe('reviews', () => reviewRules(here))
+describe('held purchases', () => heldRules(here))
+describe.concurrent('withheld pictures', () => withheldPictureRules(here))
 describe('mail to the operator', () => noticeRules(here))
 describe('look-alike names', () => lookAlikeRules(here))
+describe('applicants', () => applicantRules(here))
 describe('settings', () => settingsRules(here))
 describe('commands', () => commandRules(here))
 describe('the commands for orders', () => orderCommandRules(here))

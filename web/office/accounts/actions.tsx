@@ -1,5 +1,5 @@
 /** What an operator can do about an account. Each button shows only where it applies. */
-import { Ban, Check, Gauge, KeyRound, Trash2, Undo2 } from 'lucide-preact'
+import { Ban, Check, Gauge, KeyRound, Trash2, Undo2, X } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { type Tier, tiers } from '../../../common/fair-queue.ts'
 import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
@@ -7,12 +7,38 @@ import { Choice, emailInput, Field, Notice } from '../../kit/components.tsx'
 import { capitalized, fieldProblem } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
-import { uniqueNameOf } from '../parts/links.tsx'
+import { Party, uniqueNameOf } from '../parts/links.tsx'
 
 type Props = { readonly account: ManagedAccountBody }
 
 const is = ({ standing, deletion }: ManagedAccountBody, wanted: typeof standing): boolean =>
   deletion === null && standing === wanted
+
+/** Nothing unless the name of an applicant could be taken for another. */
+export function Likeness({ account: { looksLike } }: Props) {
+  if (looksLike === undefined) return null
+  const { marketplace, shop } = looksLike
+  return (
+    <Notice tone="warning">
+      This name looks like that of
+      {marketplace !== null && (
+        <>
+          {' '}
+          your marketplace, <bdi>{marketplace}</bdi>
+          {shop && ', and of'}
+        </>
+      )}
+      {shop && (
+        <>
+          {' '}
+          another shop,{' '}
+          <Party account={{ role: 'seller', id: shop.sellerId, name: shop.name, username: '' }} />
+        </>
+      )}
+      .
+    </Notice>
+  )
+}
 
 export function Approve({ account }: Props) {
   const name = uniqueNameOf(account)
@@ -35,7 +61,34 @@ export function Approve({ account }: Props) {
             return `${name} is approved.`
           }}
         >
+          <Likeness account={account} />
           <p>The seller can then add products and sell them.</p>
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}
+
+export function Refuse({ account }: Props) {
+  const name = uniqueNameOf(account)
+  return (
+    <Opener text="Decline" label={`Decline ${name}`} icon={X} isOffered={is(account, 'unapproved')}>
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title={`Decline ${name}?`}
+          verb="Decline"
+          look="danger"
+          reasonHint="The seller sees it at the desk, and in an email. Operators see it, too."
+          work={async (text) => {
+            await office.refuseAccount(account, { reason: text('reason') })
+            return `${name} is declined.`
+          }}
+        >
+          <p>
+            The seller can offer nothing, and no longer waits for you. To undo this, find the
+            account under Sellers, and reconsider it.
+          </p>
         </ActionDialog>
       )}
     </Opener>
@@ -45,7 +98,8 @@ export function Approve({ account }: Props) {
 const suspensions = {
   seller:
     'Nobody can find or buy this seller’s products then. The seller can still log in, and ship or refund open orders.',
-  buyer: 'The buyer can buy nothing then, but can still log in. Open orders are not affected.',
+  buyer:
+    'The buyer can buy nothing then, but can still log in. Purchases that are not paid yet are cancelled for good. Open orders are not affected.',
 }
 
 export function Suspend({ account }: Props) {
@@ -68,7 +122,7 @@ export function Suspend({ account }: Props) {
             return `${name} is suspended.`
           }}
         >
-          <p>{suspensions[account.role]} You can undo this.</p>
+          <p>{suspensions[account.role]} You can end the suspension at any time.</p>
         </ActionDialog>
       )}
     </Opener>
@@ -83,20 +137,29 @@ const reinstatements = {
 
 export function Reinstate({ account }: Props) {
   const name = uniqueNameOf(account)
+  const isRefused = is(account, 'refused')
+  const verb = isRefused ? 'Reconsider' : 'Reinstate'
   return (
-    <Opener text="Reinstate" icon={Undo2} look="primary" isOffered={is(account, 'suspended')}>
+    <Opener
+      text={verb}
+      icon={Undo2}
+      look="primary"
+      isOffered={isRefused || is(account, 'suspended')}
+    >
       {(closing) => (
         <ActionDialog
           {...closing}
-          title={`Reinstate ${name}?`}
-          verb="Reinstate"
+          title={`${verb} ${name}?`}
+          verb={verb}
           takesNote
           work={async (text) => {
             const { standing } = await office.reinstateAccount(account, { note: text('note') })
             return `${name} is reinstated${standing === 'unapproved' ? ', and waits for approval again' : ''}.`
           }}
         >
-          <p>{reinstatements[account.role]}</p>
+          <p>
+            {isRefused ? 'The seller waits for your approval again.' : reinstatements[account.role]}
+          </p>
         </ActionDialog>
       )}
     </Opener>

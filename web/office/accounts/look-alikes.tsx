@@ -7,7 +7,7 @@ import { office } from '../office.ts'
 import { ActionDialog, Opener } from '../parts/action.tsx'
 import { List } from '../parts/layout.tsx'
 import { Party, uniqueNameOf } from '../parts/links.tsx'
-import { Suspend } from './actions.tsx'
+import { Refuse, Suspend } from './actions.tsx'
 
 export function LookAlikes() {
   return (
@@ -74,6 +74,7 @@ function Shop(props: LookAlikeBody['shop'] & { readonly isAcceptable?: boolean }
       </div>
       <div class="row">
         {isAcceptable && <AcceptName account={account} />}
+        <Refuse account={account} />
         <Suspend account={account} />
       </div>
     </div>

@@ -11,7 +11,16 @@ import { nameOf } from '../parts/links.tsx'
 import { actionRow } from '../audit-log.tsx'
 import { orderRow, purchaseRow } from '../sales/lists.tsx'
 import { useRefresh, useView } from '../views.ts'
-import { Approve, ChangeTier, Delete, Recover, Reinstate, Suspend } from './actions.tsx'
+import {
+  Approve,
+  ChangeTier,
+  Delete,
+  Likeness,
+  Recover,
+  Refuse,
+  Reinstate,
+  Suspend,
+} from './actions.tsx'
 import { SellerMoney } from './money.tsx'
 import { ShopCard } from './shop.tsx'
 
@@ -45,6 +54,7 @@ function Account(detail: AccountDetailBody) {
       <Heading title={isolated(nameOf(account))}>
         <div class="row">
           <Approve account={account} />
+          <Refuse account={account} />
           <Reinstate account={account} />
           <Suspend account={account} />
           <ChangeTier account={account} />
@@ -132,6 +142,12 @@ function Standing({ account }: { readonly account: ManagedAccountBody }) {
       {standing === 'unapproved' && (
         <Notice tone="warning">
           This seller waits for your approval, and can offer nothing yet.
+        </Notice>
+      )}
+      <Likeness account={account} />
+      {standing === 'refused' && (
+        <Notice tone="plain">
+          This seller’s application was declined: <Words text={reason} />
         </Notice>
       )}
       {isUntold && (

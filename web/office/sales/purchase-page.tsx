@@ -9,13 +9,13 @@ import { moneyText } from '../../kit/market.ts'
 import { refundedText, sharesText, withReversals } from '../../kit/refunds/words.ts'
 import { capitalized, sentence, timeText } from '../../kit/words.ts'
 import { office, site } from '../office.ts'
-import { Card, Detail, Entry, Facts, ListCard, Missing, Words, whole } from '../parts/layout.tsx'
+import { Card, Detail, Entry, Facts, ListCard, Missing, whole } from '../parts/layout.tsx'
 import { ItemLink, Party, Seller } from '../parts/links.tsx'
 import { useRefresh, useView } from '../views.ts'
 import { orderRow, PurchaseBadge } from './lists.tsx'
 import { PurchaseProblems } from './problems.tsx'
 import { Refund } from './refund.tsx'
-import { Decide, ScreeningCard } from './screening.tsx'
+import { Decide, Hold, ScreeningCard } from './screening.tsx'
 import { limitText, stepTexts } from './words.ts'
 
 type Props = { readonly purchase: ManagedPurchaseBody }
@@ -56,9 +56,10 @@ function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
       </Heading>
       {screening?.limit && (
         <Notice tone="warning">
-          The rule <Words text={screening.rule} /> asks for a review. {limitText(screening.limit)}
+          <bdi>{screening.why}</bdi> {limitText(screening.limit)}
         </Notice>
       )}
+      {purchase.hold && <Hold hold={purchase.hold} />}
       {purchase.paysAtPickup && (
         <Notice tone="plain">
           The buyer pays the sellers at pickup. Each order shows what is paid, and takes refunds.
