@@ -47,7 +47,7 @@ export function heldRules(market: () => OfficeMarket): void {
     }
 
     expect(await codeOf(first.decideReview(id, { approve: true }))).toBe('ILLEGAL_TRANSITION')
-    expect(await run('screening', 'approve', id)).toMatchObject(refused(4, '--anyway'))
+    expect(await run('screening', 'approve', id)).toMatchObject(refused(5, '--anyway'))
     expect((await paymentOf(market(), id))?.status).toBe('AUTHORIZED')
     await said('screening', 'approve', id, '--anyway')
     expect((await outcomeOf(client, waiting)).state).toBe('completed')
