@@ -178,8 +178,9 @@ export const item = z
     createdAt: time,
     picture: picture.optional().meta({
       description:
-        'The first picture: a path at any server. It needs no session, and never changes. For a ' +
-        `thumbnail that fits a square of so many pixels, add one of ${thumbnailQueries}.`,
+        'The first picture: a path at any server. It never changes, and needs a session only if ' +
+        `the operator has hidden it. For a thumbnail that fits a square of so many pixels, ` +
+        `add one of ${thumbnailQueries}.`,
     }),
     pictures: z.array(picture).optional().meta({ description: 'All of them, if it has any.' }),
     ...details,

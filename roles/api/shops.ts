@@ -16,7 +16,8 @@ export const shop = z
       .string()
       .optional()
       .meta({
-        description: 'A path at any server. It needs no session, and never changes.',
+        description:
+          'A path at any server. It never changes. Only a suspended shop needs a session.',
         examples: [`/logos/${'5f2b9c0de1a47386'.repeat(4)}`],
       }),
     text: inLines('About the shop.', 'Sourdough from a wood-fired oven.'),
