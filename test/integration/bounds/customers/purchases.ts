@@ -212,7 +212,7 @@ export const purchaseStory = story({
       await group.check('small', 'advanceRefund', { ...refund, to })
 
     await group.check('small', 'advancePurchase', stepOf(queued, 'QUEUED', { queueMax: 1_000 }))
-    const [{ lines: longest } = {}] = await group.rows(
+    const [{ lines: longest } = {}] = await group.rows<{ lines?: unknown }>(
       "SELECT lines FROM state.purchases WHERE state = 'completed'",
     )
     await group.alter("DELETE FROM state.purchases WHERE state <> 'queued'")
