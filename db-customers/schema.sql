@@ -392,3 +392,60 @@ CREATE TABLE IF NOT EXISTS state.sales_by_hour (
   amount    bigint NOT NULL,
   refunded  bigint NOT NULL
 );
+
+-- The rest is for the office's search (office/search.ts). It has no rows of its own, so whatever
+-- erases a name takes it out of these indexes, too.
+--
+-- A name without case, accents and punctuation, from one of its words on and then from its start:
+-- "Anna Maria Müller" gives annamariamuller, mariamulleranna and mullerannamaria. The words 4 and 5
+-- of a longer name are its last two. Null: it has no such word. The locale has no say in it.
+-- Indexes keep its results, so a change needs a migration that drops it with CASCADE.
+CREATE OR REPLACE FUNCTION state.name_key(name text, word integer) RETURNS text
+LANGUAGE plpgsql IMMUTABLE STRICT AS $$
+DECLARE
+  plain text COLLATE "C" := name;
+  words text[];
+  place integer;
+BEGIN
+  IF octet_length(plain) > length(plain) THEN
+    plain := regexp_replace(normalize(plain, NFKD),
+      '[\u0300-\u036f\u0591-\u05bd\u0640\u064b-\u065f\u200b-\u200d\ufe00-\ufe0f]', '', 'g');
+  END IF;
+  IF octet_length(plain) > length(plain) THEN
+    plain := translate(plain,
+      'ØøĐđÐðĦħŁłŦŧƏəŊŋı’‘ʼʻΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩςکیى'
+        'АБВГДЕЖЗИКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯЂЄЅІЈЉЊЋЏҐҒҚҢҮҰҺӘӨ'
+        'ԱԲԳԴԵԶԷԸԹԺԻԼԽԾԿՀՁՂՃՄՅՆՇՈՉՊՋՌՍՎՏՐՑՒՓՔՕՖ',
+      'ooddddhhlltteenni````αβγδεζηθικλμνξοπρστυφχψωσكيي'
+        'абвгдежзиклмнопрстуфхцчшщъыьэюяђєѕіјљњћџґғқңүұһәө'
+        'աբգդեզէըթժիլխծկհձղճմյնշոչպջռսվտրցւփքօֆ');
+    plain := replace(replace(replace(replace(plain, 'ß', 'ss'), 'ẞ', 'ss'), 'Æ', 'ae'), 'æ', 'ae');
+    plain := replace(replace(replace(replace(plain, 'Œ', 'oe'), 'œ', 'oe'), 'Þ', 'th'), 'þ', 'th');
+  END IF;
+  plain := regexp_replace(lower(plain), '[`\u0027]s(?![a-z])', 's', 'g');
+  words := array_remove(string_to_array(regexp_replace(plain,
+    '[-!"&()+,./:;?`|\u0027\u00ab\u00b7\u00bb\u2010-\u2027\u3001\u3002\u30fb]', ' ', 'g'), ' '), '');
+  -- A shop may be called "!!!".
+  IF cardinality(words) = 0 THEN words := ARRAY[nullif(plain, '')]; END IF;
+  IF word > cardinality(words) OR words[1] IS NULL THEN RETURN NULL; END IF;
+  place := CASE WHEN word > 3 THEN greatest(word, cardinality(words) - 5 + word) ELSE word END;
+  -- Decomposing can make a name too long for an index.
+  RETURN left(array_to_string(words[place:] || words[:place - 1], ''), 64);
+END $$;
+
+DO $$ BEGIN FOR word IN 1..5 LOOP EXECUTE format($indexes$
+  CREATE INDEX IF NOT EXISTS accounts_by_name_%1$s
+    ON state.accounts (role, state.name_key(name, %1$s) COLLATE "C", id)
+    WHERE username_key <> '' AND name <> 'Customer' AND state.name_key(name, %1$s) IS NOT NULL;
+  CREATE INDEX IF NOT EXISTS addresses_by_name_%1$s
+    ON state.addresses (state.name_key(recipient ->> 'name', %1$s) COLLATE "C", buyer_id)
+    WHERE buyer_id IS NOT NULL AND state.name_key(recipient ->> 'name', %1$s) IS NOT NULL;
+  CREATE INDEX IF NOT EXISTS notes_by_name_%1$s
+    ON state.notes (state.name_key(details ->> 'collector', %1$s) COLLATE "C", buyer_id)
+    WHERE details ->> 'collector' <> '' AND state.name_key(details ->> 'collector', %1$s) IS NOT NULL
+$indexes$, word); END LOOP; END $$;
+
+CREATE INDEX IF NOT EXISTS notes_by_email
+  ON state.notes (lower((details ->> 'email') COLLATE "C"), buyer_id) WHERE details ->> 'email' <> '';
+CREATE INDEX IF NOT EXISTS former_emails_by_address
+  ON state.former_emails (role, lower(address), account_id);

@@ -264,6 +264,41 @@ CREATE INDEX IF NOT EXISTS seller_orders_untold
 CREATE INDEX IF NOT EXISTS seller_orders_erasable
   ON state.seller_orders (id) WHERE state <> 'open' AND (sharing ->> 'keepsAddress') = 'true';
 
+-- For the office's search (office/search.ts). Indexes keep the results of these two functions, so a
+-- change of one needs a migration that drops it with CASCADE.
+--
+-- pickupCode() of common/orders/orders.ts.
+CREATE OR REPLACE FUNCTION state.pickup_code(purchase_id text) RETURNS text
+LANGUAGE plpgsql IMMUTABLE STRICT AS $$
+DECLARE
+  hash bigint := 2166136261;
+  code text := '';
+BEGIN
+  FOR place IN 1..length(purchase_id) LOOP
+    hash := ((hash # ascii(substr(purchase_id, place, 1))) * 16777619) & 4294967295;
+  END LOOP;
+  FOR place IN 1..4 LOOP
+    code := substr('2345679CFHJKLMQRWXY', (hash % 19)::integer + 1, 1) || code;
+    hash := hash / 19;
+  END LOOP;
+  RETURN code;
+END $$;
+CREATE INDEX IF NOT EXISTS seller_orders_by_pickup_code
+  ON state.seller_orders (state.pickup_code(purchase_id)) WHERE pickup IS NOT NULL;
+
+-- In lower case, and without spaces, dashes, dots and slashes. With those that were corrected,
+-- because the buyer may have got them by email.
+CREATE OR REPLACE FUNCTION state.tracking_keys(shipments jsonb) RETURNS text[]
+LANGUAGE plpgsql IMMUTABLE STRICT AS $$ BEGIN
+  RETURN array_remove(ARRAY(
+    SELECT regexp_replace(lower((one #>> '{}') COLLATE "C"), '[- ./\u00a0\u2000-\u2015\u2212]', '', 'g')
+    FROM jsonb_path_query(shipments, 'strict $.**.trackingNumber') AS one
+  ), '');
+END $$;
+CREATE INDEX IF NOT EXISTS seller_orders_by_tracking
+  ON state.seller_orders USING gin (state.tracking_keys(shipments)) WITH (fastupdate = off)
+  WHERE shipments <> '[]';
+
 -- The mails that are due. replication/mail/rows.ts explains the columns.
 CREATE TABLE IF NOT EXISTS state.mails (
   id           bigint  PRIMARY KEY,

@@ -57,6 +57,11 @@ const tablesSql = `
     OR (t.relnamespace = 'replica'::regnamespace AND t.relname IN ('position', 'version', 'meta')))
   ORDER BY t.relnamespace::regnamespace::text, t.relname`
 
+/** Indexes need them. */
+const functionsSql = `
+  SELECT pg_get_functiondef(oid) || E';\\n' AS sql FROM pg_proc
+  WHERE pronamespace = 'state'::regnamespace ORDER BY proname`
+
 export async function dumpReplica(dataDir: string, group: Group): Promise<Dump> {
   const options = { dataDir: join(dataDir, `${group}-0`), runtimeName: 'dump' }
   const postgres = await startPostgres(options)
@@ -79,7 +84,9 @@ async function dumpTables(client: Client): Promise<Pick<Dump, 'stateSchemaSql' |
     const own = some.filter(({ name }) => name.startsWith(`${schema}.`))
     return `CREATE SCHEMA ${schema};\n${own.map(({ createSql }) => `${createSql}\n`).join('')}`
   }
-  let sql = schemaSql('replica') + schemaSql('state')
+  const functions = (await client.query(functionsSql)).rows.map(({ sql }) => sql).join('')
+  const state = schemaSql('state').replace('\n', () => `\n${functions}`)
+  let sql = schemaSql('replica') + state
   for (const table of tables) sql += await insertSql(client, table)
   const restored = tables.filter(({ name }) => isRestored({ name: name.replace('state.', '') }))
   return { stateSchemaSql: schemaSql('state', restored).replace(/^CREATE INDEX .*\n/gm, ''), sql }
