@@ -34,14 +34,23 @@ const search = z.object({
 })
 
 /** Its cursor is an account, too. The next page begins after that account's username. */
-const byUsernameSql = `
-  SELECT accounts.* FROM state.usernames
-  JOIN state.accounts ON accounts.role = usernames.role AND accounts.id = usernames.account_id
-  WHERE usernames.role = $1 AND usernames.username_key >= $4
-    AND usernames.username_key < $4 || chr(1114111)
-    AND usernames.username_key >
+const usernamesSql = (range: string): string => `(
+  SELECT account_id, username_key FROM state.usernames
+  WHERE role = $1 AND username_key >= $4 AND username_key < $4 || chr(1114111) AND ${range}
+    AND username_key >
       coalesce((SELECT username_key FROM state.accounts WHERE role = $1 AND id = $2), '')
-  ORDER BY usernames.username_key LIMIT $3`
+  ORDER BY username_key LIMIT $3)`
+
+/** Generated usernames are skipped unless `buyer-` is typed, or `b` would find every shopper. */
+const byUsernameSql = `
+  SELECT accounts.* FROM (
+    ${usernamesSql("username_key < 'buyer-0'")} UNION ALL ${usernamesSql(
+      "username_key >= CASE WHEN starts_with($4, 'buyer-') THEN 'buyer-0' ELSE 'buyer-g' END",
+    )}
+  ) AS found, LATERAL (
+    SELECT * FROM state.accounts WHERE role = $1 AND id = account_id OFFSET 0
+  ) AS accounts
+  ORDER BY found.username_key LIMIT $3`
 
 /** With the buyers who have not confirmed it, because they may know no username. */
 const byEmailSql = `
@@ -89,7 +98,7 @@ async function findAccounts(
   return { accounts: await withEmails(page, source), nextCursor: String(last?.id ?? '') }
 }
 
-async function withEmails(
+export async function withEmails(
   rows: readonly AccountRow[],
   source: ReadSource,
 ): Promise<ManagedAccount__Output[]> {

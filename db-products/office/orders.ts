@@ -94,7 +94,7 @@ export const managedOrderQueries = {
   }),
 }
 
-function managedOrder(order: Shown, currency: string): Order__Output {
+export function managedOrder(order: Shown, currency: string): Order__Output {
   const { buyer_id: buyerId } = order
   return { ...orderMessage(asDecided(order), currency), ...(buyerId !== null && { buyerId }) }
 }

@@ -104,7 +104,7 @@ type Due = { readonly parts: StoreOrderRow[] | null; readonly orders: SellerOrde
  * At most: each shipment, return, refund and dispute may name all lines, with units and amounts, and
  * there are names and words.
  */
-const orderBytes = `40 * jsonb_array_length(lines) * (28 + jsonb_array_length(shipments)
+export const orderBytes = `40 * jsonb_array_length(lines) * (28 + jsonb_array_length(shipments)
   + 3 * jsonb_array_length(returns) + 2 * jsonb_array_length(refunds)
   + 2 * coalesce(jsonb_array_length(disputes), 0))
   + 10000 * jsonb_array_length(returns) + 2000 * coalesce(jsonb_array_length(remarks), 0)

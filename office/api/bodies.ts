@@ -13,7 +13,7 @@ export const accountName = z
     role: z.enum(['seller', 'buyer']),
     id: fromOne,
     username: z.string().meta({ description: '`deleted-7` once account 7 is erased.' }),
-    name: z.string(),
+    name: z.string().meta({ description: 'Of a buyer who has given none, her email address.' }),
   })
   .meta({ id: 'AccountName' })
 
@@ -229,10 +229,17 @@ export const purchaseDetail = z.object({
 })
 
 export const found = z.object({
-  accounts: z.array(account),
+  accounts: z.array(
+    account.extend({
+      foundBy: z.string().optional().meta({
+        description: 'The name or email address that has matched, if the account shows another.',
+      }),
+    }),
+  ),
   items: z.array(item),
   purchases: z.array(purchase),
   orders: z.array(order),
+  hasMore: z.literal(true).optional().meta({ description: 'More accounts or orders match.' }),
   missing,
 })
 

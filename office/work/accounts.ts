@@ -8,7 +8,7 @@ import { timeOf } from '../../roles/server/wire.ts'
 import type { ManagedAccountBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
 import { finishing, withAuditLog } from './audit-log.ts'
-import { keyMessage, wireRoles } from './names.ts'
+import { keyMessage, nameInOffice, wireRoles } from './names.ts'
 import { checked, type OfficeCall, pageOf } from './office.ts'
 
 export function managedAccountBody(managed: ManagedAccount__Output): ManagedAccountBody {
@@ -19,7 +19,7 @@ export function managedAccountBody(managed: ManagedAccount__Output): ManagedAcco
     role: isSeller ? 'seller' : 'buyer',
     id: account.id,
     username: account.username,
-    name: account.name,
+    name: nameInOffice(account, managed),
     createdAt: timeOf(account.createdAtMs),
     standing: (account.standing || 'active') as ManagedAccountBody['standing'],
     reason: account.standingReason,

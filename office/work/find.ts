@@ -1,69 +1,51 @@
 /** Finds whatever one text may name, and all that belongs to an account. */
 import { parseItemId, parsePurchaseId } from '../../common/ids.ts'
 import { AppError } from '../../common/errors.ts'
-import { isEmail } from '../../common/office/mail.ts'
-import { codePointLength, NAME_LENGTH_MAX, usernameKey } from '../../common/unicode.ts'
-import { tidyEmail } from '../../roles/api/email-address.ts'
 import { readWholeShopBody } from '../../roles/server/shops.ts'
-import type {
-  AccountDetailBody,
-  FoundBody,
-  ManagedAccountBody,
-  ManagedItemBody,
-} from '../api/bodies.ts'
+import type { AccountDetailBody, FoundBody, ManagedItemBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
-import { managedAccountBody, readAccount } from './accounts.ts'
+import { readAccount } from './accounts.ts'
+import { findAccounts, findParcels, FOUND_MAX, type Search, withoutRepeats } from './callers.ts'
 import { itemBodies, listItems, readItem } from './items.ts'
-import { subjectOf, wireRoles } from './names.ts'
+import { subjectOf } from './names.ts'
 import { checked, type OfficeCall, Parts, unlessNotFound } from './office.ts'
 import { getOrder, listOrders } from './orders.ts'
 import { listPurchases, purchaseBody, readPurchase } from './purchases.ts'
 import { listActions } from './audit-log.ts'
 
 /** Of each kind. */
-const limit = 10
+const limit = FOUND_MAX
 
 const listOf = <One>(one: One | undefined): One[] => (one === undefined ? [] : [one])
 
-/** By the start of a username, an e-mail address, an id, or the words of an item on sale. */
+/** The products groups have both, so one sentence says that a group has not answered. */
+const goods = 'Items and orders'
+
+/** By an id, the words of an item on sale, or what a caller can say (callers.ts). */
 export async function find(call: OfficeCall, given: string): Promise<FoundBody> {
   const { text } = checked(requests.search, { text: given })
   const [, digits] = /^#?([1-9]\d{0,14})$/.exec(text) ?? []
   const number = digits === undefined ? undefined : Number(digits)
   const parts = new Parts(call)
-  const [accounts, items, purchase, order] = await Promise.all([
-    findAccounts(call, text, number),
-    parts.read('Items', (part) => findItems(part, text, () => parts.lacks('Some items'))),
+  const search: Search = { text, hasMore: false, awaitsUpgrade: false }
+  const [accounts, parcels, items = [], purchase, order] = await Promise.all([
+    findAccounts(call, search, number),
+    findParcels(call, search, (read) => parts.read(goods, read)),
+    parts.read(goods, (part) => findItems(part, text, () => parts.lacks(goods))),
     parsePurchaseId(text) && readPurchase(call, text).catch(unlessNotFound),
     number === undefined
       ? undefined
-      : parts.read('An order', (part) => getOrder(part, number).catch(unlessNotFound)),
+      : parts.read(goods, (part) => getOrder(part, number).catch(unlessNotFound)),
   ])
-  const purchases = purchase ? [await purchaseBody(call, purchase)] : []
-  return { accounts, items: items ?? [], purchases, orders: listOf(order), missing: parts.missing }
-}
-
-async function findAccounts(
-  call: OfficeCall,
-  text: string,
-  id: number | undefined,
-): Promise<ManagedAccountBody[]> {
-  const start = codePointLength(text) > NAME_LENGTH_MAX ? '' : usernameKey(text)
-  const email = tidyEmail(text)
-  const filters = [
-    ...(isEmail(email) ? [{ email }] : []),
-    ...(start === '' ? [] : [{ usernameKey: start }]),
-  ]
-  const lists = (['seller', 'buyer'] as const).flatMap((role) => [
-    id === undefined ? [] : readAccount(call, { role, id }).catch(unlessNotFound).then(listOf),
-    ...filters.map(async (filter) => {
-      const request = { context: {}, role: wireRoles[role], ...filter, limit }
-      const { accounts } = await call.office.customers.findAccounts(request, call.withDeadline())
-      return accounts.map(managedAccountBody)
-    }),
-  ])
-  const found = (await Promise.all(lists)).flat()
-  return [...new Map(found.map((account) => [subjectOf(account), account])).values()]
+  const waiting = 'Names, pickup codes and tracking numbers are found once the upgrade is done.'
+  return {
+    accounts: withoutRepeats([...parcels.buyers, ...accounts], subjectOf),
+    items,
+    purchases: purchase ? [await purchaseBody(call, purchase)] : [],
+    orders: withoutRepeats([...listOf(order), ...parcels.orders], ({ id }) => id),
+    ...(search.hasMore && { hasMore: true }),
+    missing: [...new Set(parts.missing), ...(search.awaitsUpgrade ? [waiting] : [])],
+  }
 }
 
 async function findItems(

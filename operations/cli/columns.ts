@@ -1,6 +1,7 @@
 /**
  * How the operator's commands show accounts, items, purchases, orders and the audit log as tables.
  */
+import { isGeneratedUsername } from '../../common/office/mail.ts'
 import type * as body from '../../office/api/bodies.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { orderColumn } from '../../roles/cli/orders/commands.ts'
@@ -15,8 +16,9 @@ export function timeColumn<Row>(title: string, timeIn: (row: Row) => string): Sh
   return { title, value: (row) => shownTime(timeIn(row)), mayDrop: true }
 }
 
-/** An erased account has no username any more. */
+/** An erased account has no username any more, and a generated one tells nobody who it is. */
 export function whoText(account: body.AccountNameBody | null): string {
+  if (account !== null && isGeneratedUsername(account.username)) return account.name
   return account === null ? '' : account.username || `${account.role} ${account.id}`
 }
 
@@ -45,6 +47,16 @@ export const accountColumns: readonly ShownColumn<body.ManagedAccountBody>[] = [
   timeColumn('since', ({ createdAt }) => createdAt),
   { title: 'standing', value: standingText },
 ]
+
+type FoundAccount = body.FoundBody['accounts'][number]
+
+/** With what has matched, if that is a name or an email address that the others do not show. */
+export function foundAccountColumns(
+  accounts: readonly FoundAccount[],
+): readonly ShownColumn<FoundAccount>[] {
+  if (accounts.every(({ foundBy }) => foundBy === undefined)) return accountColumns
+  return [...accountColumns, wordsColumn('found by', ({ foundBy = '' }) => foundBy)]
+}
 
 export const itemColumns: readonly ShownColumn<body.ManagedItemBody>[] = [
   { title: 'item', value: ({ id }) => id },

@@ -42,7 +42,7 @@ export function addOfficeCommands(program: Command, duties: readonly Duty[] = []
   addOfficeCommand(
     program,
     'find <text...>',
-    'find accounts, items, purchases and orders by name, email address or id',
+    'find accounts, items, purchases and orders by name, email, code or number',
   ).action((words: string[], flags) =>
     runConnected(flags, async (connection) => (await views()).find(connection, words.join(' '))),
   )

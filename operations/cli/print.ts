@@ -1,5 +1,6 @@
 /** Prints the lists and the views of the office. */
 import { nextCursorOf, pagesFrom } from '../../common/pages.ts'
+import type { FoundBody } from '../../office/api/bodies.ts'
 import { terminalWidth } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
@@ -62,4 +63,10 @@ export function section<Row>(
 /** What a view lacks because a group has not answered. */
 export function sayMissing({ missing }: { readonly missing: readonly string[] }): void {
   for (const sentence of missing) say(sentence)
+}
+
+/** What a search has left out. */
+export function sayLeftOut(found: Pick<FoundBody, 'hasMore' | 'missing'>): void {
+  if (found.hasMore) say('There are more results. Give more of the name, or an email address.')
+  sayMissing(found)
 }

@@ -14,7 +14,7 @@ import { figure, moneyColumn, printResult, type ShownColumn, say } from '../../r
 import type { ListFlags } from './flags.ts'
 import type { Connection } from './connection.ts'
 import * as columns from './columns.ts'
-import { printList, readList, sayMissing, section, tableOf } from './print.ts'
+import { printList, readList, sayLeftOut, sayMissing, section, tableOf } from './print.ts'
 
 const dayColumns: readonly ShownColumn<OverviewBody['days'][number]>[] = [
   { title: 'day', value: ({ date }) => date },
@@ -78,14 +78,14 @@ function waitingText({ waiting }: OverviewBody): string {
 export async function find(connection: Connection, text: string): Promise<void> {
   const found = await findAnything(connection.call(), text)
   const sections = [
-    ...section(connection, 'Accounts', found.accounts, columns.accountColumns),
+    ...section(connection, 'Accounts', found.accounts, columns.foundAccountColumns(found.accounts)),
     ...section(connection, 'Items', found.items, columns.itemColumns),
     ...section(connection, 'Purchases', found.purchases, columns.purchaseColumns),
     ...section(connection, 'Orders', found.orders, columns.orderColumns),
   ]
   if (sections.length > 0 || connection.json) printResult(connection, found, sections.join('\n\n'))
   else say('Nothing was found. A hidden item is found only by its id.')
-  sayMissing(found)
+  sayLeftOut(found)
 }
 
 export async function unpaid(connection: Connection, flags: ListFlags): Promise<void> {

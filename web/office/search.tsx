@@ -5,7 +5,7 @@ import { useLocation } from 'preact-iso/router'
 import { parsePayoutId, runIdPattern } from '../../common/ledger/payouts.ts'
 import type { FoundBody } from '../../office/api/bodies.ts'
 import type { ManagedPayoutBody } from '../../office/api/money/bodies.ts'
-import { Empty } from '../kit/components.tsx'
+import { Empty, Notice } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { Loaded } from '../kit/loading.tsx'
 import { isolated } from '../kit/words.ts'
@@ -39,7 +39,7 @@ export function SearchBox() {
         <input
           type="search"
           aria-label="Search"
-          placeholder="Order number, account or product"
+          placeholder="Name, email, number or product"
           dir="auto"
           autocapitalize="none"
           maxLength={254}
@@ -53,8 +53,9 @@ export function SearchBox() {
 
 const help = (
   <p>
-    Search for the beginning of a username, a whole email address, the words of a product, an order
-    number, a payment reference, or the ID of a product, a payout run or a payout.
+    Search for the beginning of a name, a shop’s name or an email address, or for a pickup code, a
+    tracking number or an order number. You can also enter the words of a product, a payment
+    reference, or the ID of a product, a payout run or a payout.
   </p>
 )
 
@@ -93,7 +94,7 @@ function Results({ sought }: { readonly sought: string }) {
 
 type All = FoundBody & { readonly payouts: readonly ManagedPayoutBody[] }
 
-function Found({ accounts, items, purchases, orders, payouts, missing }: All) {
+function Found({ accounts, items, purchases, orders, payouts, hasMore, missing }: All) {
   const kinds = Object.entries({
     Accounts: accounts.map(accountRow),
     Purchases: purchases.map(purchaseRow),
@@ -104,6 +105,11 @@ function Found({ accounts, items, purchases, orders, payouts, missing }: All) {
   return (
     <>
       <Missing sentences={missing} />
+      {hasMore && (
+        <Notice tone="plain">
+          There are more results than these. Enter more of the name, or an email address.
+        </Notice>
+      )}
       {kinds.length === 0 && (
         <Empty icon={SearchX} title="No results">
           {help}

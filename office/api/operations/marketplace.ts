@@ -19,10 +19,10 @@ export const find = define({
   method: 'get',
   path: '/v1/search',
   id: 'find',
-  summary: 'Find accounts, items, a purchase or an order',
+  summary: 'Find accounts, items, a purchase or orders',
   description:
-    'By an id, the start of a username, a confirmed email address, or the words of an item ' +
-    'that is on sale.',
+    'By an id, the start of a name, a username or an email address, a pickup code, a tracking ' +
+    'number, or the words of an item that is on sale. It finds no account that was erased.',
   query: requests.search,
   answer: found,
 })

@@ -15,7 +15,7 @@ import { oneLine } from '../../../platform/terminal/style.ts'
 import { describeFields, printResult, say, shownTime } from '../../../roles/cli/output.ts'
 import type { ListFlags } from '../flags.ts'
 import * as columns from '../columns.ts'
-import { printList, readList, sayMissing, section } from '../print.ts'
+import { printList, readList, sayLeftOut, sayMissing, section } from '../print.ts'
 import type { Connection } from '../connection.ts'
 import { noteOf, type ReasonFlags, reasonOf } from './reason.ts'
 
@@ -158,8 +158,10 @@ export async function show(connection: Connection, named: Named): Promise<void> 
 }
 
 export async function find(connection: Connection, text: string): Promise<void> {
-  const { accounts: items } = await findAnything(connection.call(), text)
-  printList(connection, { items, cursor: null }, accountColumns, 'No account was found.')
+  const found = await findAnything(connection.call(), text)
+  const list = { items: found.accounts, cursor: null }
+  printList(connection, list, columns.foundAccountColumns(list.items), 'No account was found.')
+  sayLeftOut(found)
 }
 
 export async function list(

@@ -150,7 +150,7 @@ function addAccountCommands(parent: Command): void {
         (await lookAlikes()).accept(connection, username, flags),
       ),
     )
-  addOfficeCommand(parent, 'find <text>', 'find accounts by username, email address or id').action(
+  addOfficeCommand(parent, 'find <text>', 'find accounts by a name, email address or id').action(
     (text: string, flags) =>
       runConnected(flags, async (connection) => (await accounts()).find(connection, text)),
   )

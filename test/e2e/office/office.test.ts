@@ -4,6 +4,7 @@ import { expectNoDifferences } from '../audit.ts'
 import { accessRules } from './access.ts'
 import { atPickupRules } from './at-pickup.ts'
 import { balanceRules } from './balances.ts'
+import { callerRules } from './callers.ts'
 import { commandRules } from './commands.ts'
 import { type OfficeMarket, openOfficeMarket } from './fixture.ts'
 import { applicantRules, heldRules, withheldPictureRules } from './held.ts'
@@ -42,6 +43,7 @@ describe('reviews', () => reviewRules(here))
 describe('held purchases', () => heldRules(here))
 describe.concurrent('withheld pictures', () => withheldPictureRules(here))
 describe('mail to the operator', () => noticeRules(here))
+describe('finding a caller', () => callerRules(here))
 describe('look-alike names', () => lookAlikeRules(here))
 describe('applicants', () => applicantRules(here))
 describe('settings', () => settingsRules(here))

@@ -1,6 +1,7 @@
 /** The lists of sellers and buyers. */
 import { Ban, UserRoundCheck, Users } from 'lucide-preact'
-import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
+import { isGeneratedUsername } from '../../../common/office/mail.ts'
+import type { FoundBody, ManagedAccountBody } from '../../../office/api/bodies.ts'
 import { Badge, Empty } from '../../kit/components.tsx'
 import { capitalized, timeText } from '../../kit/words.ts'
 import { office } from '../office.ts'
@@ -80,8 +81,9 @@ export function AccountsPage() {
   return <Tabbed title="Accounts" tabs={tabs.toSpliced(afterWaiting, 0, lookAlikes)} />
 }
 
-export function accountRow(account: ManagedAccountBody) {
-  const { role, id, name, username, email, createdAt, standing, reason } = account
+export function accountRow(account: FoundBody['accounts'][number]) {
+  const { role, id, name, username, email, pendingEmail, foundBy, createdAt, standing, reason } =
+    account
   return (
     <Entry
       key={`${role} ${id}`}
@@ -89,13 +91,15 @@ export function accountRow(account: ManagedAccountBody) {
       about={
         <>
           {capitalized(role)}
-          {username && username !== name && (
+          {username && username !== name && !isGeneratedUsername(username) && (
             <>
               {' '}
               · <bdi>{username}</bdi>
             </>
           )}
-          {email && ` · ${email}`} · since {timeText(createdAt)}
+          {email && email !== name && ` · ${email}`}
+          {!email && pendingEmail === name && ' · email not confirmed'} · since{' '}
+          {timeText(createdAt)}
         </>
       }
       end={
@@ -106,6 +110,11 @@ export function accountRow(account: ManagedAccountBody) {
         </>
       }
     >
+      {foundBy && (
+        <small>
+          Found by <Words text={foundBy} />
+        </small>
+      )}
       {(standing === 'suspended' || standing === 'refused') && <Words text={reason} />}
       {account.looksLike && <Likeness account={account} />}
     </Entry>
