@@ -17,6 +17,7 @@ import { recoveryCalls } from './mail/recovery.ts'
 import { resetCalls } from './mail/resets.ts'
 import { sendingCalls } from './mail/sending.ts'
 import { managedAccountQueries } from './office/accounts.ts'
+import { accountSearchQueries } from './office/search.ts'
 import { actionCalls } from './office/actions.ts'
 import { operatorCalls } from './office/operators.ts'
 import { overviewQueries } from './office/overview.ts'
@@ -79,6 +80,7 @@ export const customersCalls = {
   ...totpCalls,
   ...overviewQueries,
   ...managedAccountQueries,
+  ...accountSearchQueries,
   ...standingCalls,
   ...actionCalls,
   ...bindingCalls,

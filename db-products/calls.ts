@@ -37,6 +37,7 @@ import { mailCalls } from './mail.ts'
 import { hidingCalls } from './office/calls.ts'
 import { managedItemQueries } from './office/items.ts'
 import { managedOrderQueries } from './office/orders.ts'
+import { orderSearchQueries } from './office/search.ts'
 import { orderQueries } from './orders/queries.ts'
 import { oldPictureCalls } from './office/old-pictures.ts'
 import { pictureBackupCalls } from './pictures/backup-calls.ts'
@@ -130,6 +131,7 @@ export const productsCalls = {
   ...hidingCalls,
   ...managedItemQueries,
   ...managedOrderQueries,
+  ...orderSearchQueries,
   ...bindingCalls,
 
   // Second names, which only servers of 0.5.0 call. They go once 0.5.0 is no longer the latest

@@ -17,7 +17,7 @@ const ofOperator = {
     getOverview findAccounts getManagedAccount setStanding noteStandingTold beginAction endAction
     listActions resendMail recoverAccount addOperatorTotp useOperatorCode removeOperatorTotp
     requireSetup changeFrontPage listLookAlikes recordLostPayment advanceLostPayment
-    listLostPayments countLostPayments`.split(/\s+/),
+    listLostPayments countLostPayments searchAccounts`.split(/\s+/),
   products: `setItemHidden setSellerStanding getManagedItem listManagedItems getManagedOrder
     listManagedOrders bookSale listBalances getLedgerSums setCommission adjustBalance advanceRun
     creditLostPayment countLostUnits recordSellerPayment sumYear
@@ -25,7 +25,7 @@ const ofOperator = {
     listPartnerPayments releaseBankAccount noteFetch replacePicture openPictureGeneration
     copyPictures movePictures checkPictures prunePictures forgetPictures setSetupRule goLive
     setModes listUnsortedMoney getSetAside getPictureHistory agePictureHistory listPictureUploads
-    listNeededPictures readPictureObject putPictureBack`.split(/\s+/),
+    listNeededPictures readPictureObject putPictureBack searchManagedOrders`.split(/\s+/),
 }
 
 type Client = Record<string, (request: object, options: object) => Promise<unknown>>

@@ -109,7 +109,7 @@ async function bodyOf(call: OfficeCall, seen: Seen): Promise<LostPaymentBody> {
   const { lost, details, failure } = seen
   const { id, kind, purchaseId, checkoutId, booked, undone } = lost
   const { email, goods = undone ?? booked } = details
-  const name = details.name || (await usernameOf(call, buyerOf(undone ?? {})))
+  const name = details.name || (await nameOfAccount(call, buyerOf(undone ?? {})))
   const money = moneyAt(call)
   const plan = await planFor(call, seen)
   const { lines, nameOf } = await linesOf(call, goods.lines, lost)
@@ -142,8 +142,8 @@ async function bodyOf(call: OfficeCall, seen: Seen): Promise<LostPaymentBody> {
   }
 }
 
-async function usernameOf(call: OfficeCall, key: AccountKey | undefined): Promise<string> {
-  return (await lookUpNames(call, [key]))(key)?.username ?? ''
+async function nameOfAccount(call: OfficeCall, key: AccountKey | undefined): Promise<string> {
+  return (await lookUpNames(call, [key]))(key)?.name ?? ''
 }
 
 type Line = SoldLine & { readonly name?: string }
