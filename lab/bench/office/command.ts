@@ -16,8 +16,12 @@ import { newSmallestCluster, type Probe, timeInTurns } from '../marketplace/two-
 import { machineLine, table } from '../report.ts'
 import { fillHistory, type History } from './fill.ts'
 import { type Page, pages } from './pages.ts'
+import { compareWrites } from './writes.ts'
 
-type Flags = Readonly<Record<'purchases' | 'beside' | 'calls' | 'repeat' | 'basePort', number>>
+type Flags = Readonly<Record<'purchases' | 'beside' | 'calls' | 'repeat' | 'basePort', number>> & {
+  readonly only?: string
+  readonly writes?: boolean
+}
 
 /** With fewer, some lists would not fill their first page. */
 const PURCHASES_MIN = 1_000
@@ -29,6 +33,8 @@ export function officeBench(): Command {
     .option('--beside <n>', 'purchases in the other marketplace', positive, 1_000)
     .option('--calls <n>', 'how often each page is read in a run; reports medians', positive, 30)
     .option('--repeat <n>', 'runs in each marketplace', positive, 9)
+    .option('--only <start>', 'only the pages whose title begins so, such as find')
+    .option('--writes', "instead, a login and a purchase with and without the search's indexes")
     .addOption(basePortOption('the first cluster'))
   return benchmark(compare, command)
 }
@@ -71,13 +77,19 @@ function probeOf({ title, read }: Page): Probe<Side> {
 }
 
 async function compare(flags: Flags, scope: Scope): Promise<Report> {
-  const { purchases, beside, basePort } = flags
+  const { purchases, beside, basePort, only = '' } = flags
+  if (flags.writes) {
+    const header = ['median, ms', 'with the indexes', 'without', 'ratio']
+    return { paragraphs: [machineLine(), table(header, await compareWrites(flags, scope))] }
+  }
+  const chosen = pages.filter(({ title }) => title.startsWith(only))
+  if (chosen.length === 0) throw new Error(`No page has a title that begins with "${only}".`)
   if (Math.min(purchases, beside) < PURCHASES_MIN) {
     throw new Error(`It takes at least ${PURCHASES_MIN} purchases.`)
   }
   const many = await openSide(purchases, basePort, scope)
   const few = await openSide(beside, basePort + portsApart, scope)
-  const rows = await timeInTurns([many, few], pages.map(probeOf), flags)
+  const rows = await timeInTurns([many, few], chosen.map(probeOf), flags)
   const header = ['median, ms', `${purchases} purchases`, `${beside} purchases`, 'ratio']
   return { paragraphs: [machineLine(), table(header, rows)] }
 }

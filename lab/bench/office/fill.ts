@@ -7,6 +7,7 @@ import { goodCard, lamp, signUp } from '../../../operations/demo/people.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import type { Target } from '../marketplace/cluster.ts'
 import { address, inDatabaseOf } from '../orders/fill.ts'
+import { callersInCustomers, callersInProducts } from './callers.ts'
 
 /** What the pages are opened for. Each is among the oldest, where a scan finds it last. */
 export type History = {
@@ -15,6 +16,8 @@ export type History = {
   readonly buyerId: number
   readonly purchaseId: string
   readonly orderId: number
+  /** A purchase that was collected. */
+  readonly pickupId: string
 }
 
 const PURCHASES_PER_BUYER = 5
@@ -142,10 +145,20 @@ export async function fillHistory(
       for (const statement of statements) await client.query(copies + statement)
       // Otherwise autovacuum would do it in the middle of a run.
       await client.query('VACUUM ANALYZE')
-      const oldest = `${copies} SELECT purchase_id FROM copies WHERE n = 1`
-      return String((await client.query(oldest)).rows[0].purchase_id)
+      const oldest = `${copies} SELECT purchase_id FROM copies WHERE n IN (1, ${WAITING + 2})`
+      return (await client.query(oldest)).rows.map((row) => String(row.purchase_id))
     })
-  await fill('products-0', inProducts)
-  const purchaseId = await fill('customers-0', inCustomers)
-  return { itemId: item.id, sellerId: item.sellerId, buyerId: GAP, purchaseId, orderId: GAP + 1 }
+  await fill('products-0', [...inProducts, ...callersInProducts])
+  const [purchaseId = '', pickupId = ''] = await fill('customers-0', [
+    ...inCustomers,
+    ...callersInCustomers,
+  ])
+  return {
+    itemId: item.id,
+    sellerId: item.sellerId,
+    buyerId: GAP,
+    purchaseId,
+    pickupId,
+    orderId: GAP + 1,
+  }
 }

@@ -1,5 +1,6 @@
 /** The calls that the pages of the office make. */
 import type { OfficeClient } from '../../../office/api/client.ts'
+import { callerSearches } from './callers.ts'
 import type { History } from './fill.ts'
 
 export type Page = {
@@ -26,12 +27,12 @@ function overview(days: 30 | 365): Page {
   }
 }
 
-function search(what: string, textOf: (history: History) => string): Page {
+function search(what: string, textOf: (history: History) => string, finds = true): Page {
   return {
     title: `find ${what}`,
     async read(office, history) {
       const { missing, ...found } = await office.find(textOf(history))
-      return missing.length === 0 && Object.values(found).flat().length > 0
+      return missing.length === 0 && Object.values(found).flat().length > 0 === finds
     },
   }
 }
@@ -52,6 +53,7 @@ export const pages: readonly Page[] = [
   search('a username', () => 'buyer-10'),
   search('an e-mail address', ({ buyerId }) => `buyer-${buyerId}@mail.example`),
   search('a purchase', ({ purchaseId }) => purchaseId),
+  ...callerSearches.map((one) => search(...one)),
   list('buyers', PAGE_ENTRIES, (office) => office.listAccounts({ role: 'buyer' })),
   list('suspended buyers', PAGE_ENTRIES, (office) =>
     office.listAccounts({ role: 'buyer', which: 'suspended' }),
