@@ -1,6 +1,4 @@
-/** Gives the copies of fill.ts what a caller is found by, and lists the searches for it. */
-import { pickupCode } from '../../../common/orders/orders.ts'
-import type { History } from './fill.ts'
+/** Gives the copies of fill.ts what a caller is found by. */
 
 const firstNames = 'Anna Ben Clara David Émile Frida Greta Hugo Ida Jörg Karl Lena Maria Nils Olga'
 const stems = 'Ba Dö Fi Gru Ha Ko Lü Ma Ne Pe Ri Schu Ta Vo We Zi'
@@ -39,18 +37,4 @@ export const callersInProducts = [
   `UPDATE state.seller_orders
    SET pickup = '{"storeId": 1, "name": "Quay", "where": ""}', address_id = NULL
    FROM copies WHERE id = serial AND ${isPickup}`,
-]
-
-/** What is typed, and whether it must find something. */
-export const callerSearches: readonly [string, (history: History) => string, boolean][] = [
-  ['one letter', () => 'm', true],
-  ['two letters', () => 'ko', true],
-  ['a common first name', () => 'anna', true],
-  ['the start of a common last name', () => 'schul', true],
-  ['a rare name', () => 'ulrike jager', true],
-  ['the start of an e-mail address', ({ buyerId }) => `buyer-${buyerId}@ma`, true],
-  ['a shop', () => 'firs', true],
-  ['a pickup code', ({ pickupId }) => pickupCode(pickupId).toLowerCase(), true],
-  ['a tracking number', ({ orderId }) => `1z999-${orderId}`, true],
-  ['nothing', () => 'xaver', false],
 ]

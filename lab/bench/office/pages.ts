@@ -1,6 +1,6 @@
 /** The calls that the pages of the office make. */
+import { pickupCode } from '../../../common/orders/orders.ts'
 import type { OfficeClient } from '../../../office/api/client.ts'
-import { callerSearches } from './callers.ts'
 import type { History } from './fill.ts'
 
 export type Page = {
@@ -46,6 +46,20 @@ function account(role: 'seller' | 'buyer'): Page {
     },
   }
 }
+
+/** What is typed, and whether it must find something. */
+const callerSearches: readonly [string, (history: History) => string, boolean][] = [
+  ['one letter', () => 'm', true],
+  ['two letters', () => 'ko', true],
+  ['a common first name', () => 'anna', true],
+  ['the start of a common last name', () => 'schul', true],
+  ['a rare name', () => 'ulrike jager', true],
+  ['the start of an e-mail address', ({ buyerId }) => `buyer-${buyerId}@ma`, true],
+  ['a shop', () => 'firs', true],
+  ['a pickup code', ({ pickupId }) => pickupCode(pickupId).toLowerCase(), true],
+  ['a tracking number', ({ orderId }) => `1z999-${orderId}`, true],
+  ['nothing', () => 'xaver', false],
+]
 
 export const pages: readonly Page[] = [
   overview(30),
