@@ -66,7 +66,8 @@ export const oldLogoCalls = {
         restoreCounter,
         pageAfter: (sellerId) => pageAfter(sellerId, source),
         read: async (hash) =>
-          (await findRows(source, logos, [{ hash }]))[0] ?? (await findShopLogo(source, hash)),
+          (await findRows(source, logos, [{ hash }]))[0] ??
+          (await findShopLogo(source, hash, undefined)),
       }),
   }),
 

@@ -237,7 +237,7 @@ it.each<[Partial<InitFlags>, string]>([
   [{ ...stripe, stripeKey: 'pk_test_12345678' }, '--stripe-key: expected a secret or restricted'],
   [{ ...stripe, stripeKey: 'sk_live_12345678' }, '--smtp-url: expected a mail server'],
   [{ payments: 'pickup' }, '--smtp-url: expected a mail server'],
-  [{ ...stripe, commission: undefined }, '--commission is missing'],
+  [{ ...stripe, commission: '' }, '--commission is missing'],
   [{ commission: '120' }, '--commission: expected'],
 ])('refuses %j, and writes nothing', async (flags, message) => {
   await expect(run(flags)).rejects.toThrow(message)

@@ -12,7 +12,7 @@ import type { OfficeMarket } from './fixture.ts'
 export function callerRules(market: () => OfficeMarket): void {
   const { run, said } = commandsOf(market)
 
-  it('names, addresses, codes and numbers find a buyer, until she is erased [X12]', async () => {
+  it('names, addresses, codes and numbers find a buyer, until she is erased [X13]', async () => {
     const { first } = market()
     const [shop, shopper] = await Promise.all([newShop(market()), newShopper(market())])
     const { client: buyer } = shopper
@@ -57,7 +57,7 @@ export function callerRules(market: () => OfficeMarket): void {
     expect((await first.find(`#${sent}`)).orders).toMatchObject([{ id: sent, address: null }])
   })
 
-  it('a shop is found by any word of its name [X12]', async () => {
+  it('a shop is found by any word of its name [X13]', async () => {
     const shop = await newShop(market())
     await shop.client.changeShop({ name: 'Töpferei am Weiher' })
     for (const text of ['topf', 'toepferei am', 'WEIHER']) {
@@ -66,7 +66,7 @@ export function callerRules(market: () => OfficeMarket): void {
     }
   })
 
-  it('buyers without a name are listed by their email address [X12]', async () => {
+  it('buyers without a name are listed by their email address [X13]', async () => {
     const { first, office } = market()
     const [emails, unproven] = [
       Array.from({ length: 11 }, (_, n) => `crowd${n}@x.de`),

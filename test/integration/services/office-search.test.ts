@@ -104,7 +104,7 @@ describe('a name', () => {
     ['山田 タロウ', ['山', 'タロ']],
     ['100% Wool_Works\\', ['100%', 'wool_w', 'wool_works\\']],
     ['ﷺ'.repeat(100), ['ﷺ']],
-  ])('%s is found by its words, whatever their case and accents [X12]', async (name, texts) => {
+  ])('%s is found by its words, whatever their case and accents [X13]', async (name, texts) => {
     const id = await recipient(name)
     for (const text of texts) {
       const { accounts } = await search(text)
@@ -127,14 +127,14 @@ describe('a name', () => {
     expect([await idsOf('backer', 'seller'), await idsOf('!!', 'seller')]).toEqual([[], [900]])
   })
 
-  it('that is left while its account is being erased finds nobody [X12]', async () => {
+  it('that is left while its account is being erased finds nobody [X13]', async () => {
     const id = await recipient('Xenia Gone')
     await customers.query(`UPDATE state.accounts SET deletion = 'erasing' WHERE id = ${id}`)
     expect(await idsOf('xenia')).toEqual([])
   })
 })
 
-it('an email address is found by its beginning, also in an international domain [X12]', async () => {
+it('an email address is found by its beginning, also in an international domain [X13]', async () => {
   const [id, other] = [await recipient('A'), await recipient('B')]
   await add(customers, inserts.email("'INES_k@xn--mller-kva.de'"), id)
   await add(customers, inserts.email("'ines_k@xn--bcher-kva.de'"), other)
@@ -169,7 +169,7 @@ it('SQL works out the same pickup codes as the servers and tills', async () => {
   )
 })
 
-it('each tracking number of an order finds it, also one that was corrected [X12]', async () => {
+it('each tracking number of an order finds it, also one that was corrected [X13]', async () => {
   const corrected = `${shipment("'1Z 999-AI'")} || '{"former": [{"trackingNumber": "OLD.7"}]}'`
   const all = `jsonb_build_array(${shipment("''")}, ${shipment("'00340'")}, ${corrected})`
   await add(products, inserts.order(all), 1)
@@ -196,7 +196,7 @@ async function readBy<Value>(client: Client, work: () => Promise<Value>) {
   return { value, read }
 }
 
-it('a search reads few rows, however many match, with and without statistics [X12]', async () => {
+it('a search reads few rows, however many match, with and without statistics [X13]', async () => {
   // In a smaller table, PostgreSQL rightly prefers one scan to ten look-ups by key.
   const [from, to] = [1_001, 12_000]
   const name = "'Vera Voss' || md5(n::text)"
