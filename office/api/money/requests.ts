@@ -102,6 +102,9 @@ export const fetching = z.strictObject({
   withoutRest: flag.default(false).meta({
     description: 'With `sepa`: what SEPA cannot pay stays without a file, and `rest` is null.',
   }),
+  plain: flag.default(false).meta({
+    description: 'CSV for a program: no apostrophe keeps a spreadsheet from spoiling its numbers.',
+  }),
   lastFetch: id.optional().meta({
     description: 'To fetch a file again: the serial of the newest of the `fetches` of the run.',
   }),

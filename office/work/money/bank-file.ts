@@ -51,7 +51,7 @@ export async function fetchBankFile(
   request: requests.FetchingRequest = {},
   check?: (names: readonly string[]) => void,
 ): Promise<BankFileBody> {
-  const { lastFetch, sepa, ...wanted } = checked(requests.fetching, request)
+  const { lastFetch, sepa, plain, ...wanted } = checked(requests.fetching, request)
   if (wanted.file !== undefined && wanted.replaces !== undefined) {
     throw invalid([{ path: 'file', message: 'must be left out if a file is replaced' }])
   }
@@ -95,7 +95,7 @@ export async function fetchBankFile(
         (payout) => isOpen(payout) && files.includes(payout.inFile ?? ''),
       )
       if (open.length === 0) throw refusal('It has no open payouts.')
-      const written = bankFilesOf(call, run, open, debtor, stem)
+      const written = bankFilesOf(call, run, open, debtor, { name: stem, plain })
       return { ...written, warnings: await warningsAbout(call, open) }
     })
   })

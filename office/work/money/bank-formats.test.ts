@@ -42,6 +42,16 @@ it('a SEPA file names both accounts, and only the BICs that fit them', () => {
   expect(textsOf(text, 'CtrlSum')).toEqual(['1244.85', '1244.85'])
 })
 
+it('a plain CSV file has account numbers as they are, and still no formula', async () => {
+  const payouts = [payout(1, 250, { holder: '=Ada', number: '000123456', bankCode: '021000021' })]
+  const textOf = (plain: boolean) => bankFilesOf(call, run, payouts, undefined, { plain }).text
+  expect(textOf(true)).toBe(
+    `id,holder,account,bank code,amount,currency\r\n${run.id}-1,'=Ada,000123456,021000021,2.50,EUR\r\n`,
+  )
+  expect(textOf(false)).toContain(",'000123456,'021000021,")
+  expect(await readBack(textOf(true), 250)).toEqual([[`${run.id}-1`, 250]])
+})
+
 it('its ids stay when a payout has left the run, so the bank sees a duplicate [M11]', () => {
   const names = ['MsgId', 'CreDtTm', 'PmtInfId', 'InstrId', 'EndToEndId']
   const [first, second] = [[payout(1, 5), payout(2, 5)], [payout(2, 5)]].map((payouts) =>

@@ -1,5 +1,5 @@
 /** Writes the files of one fetch. Each payout is in exactly one of them. */
-import { asText, csvHeader, csvOf } from '../../../common/csv.ts'
+import { asPlainText, asText, csvHeader, csvOf } from '../../../common/csv.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { BankAccount } from '../../../common/ledger/payouts.ts'
 import { formatAmount, formatMoney } from '../../../common/money.ts'
@@ -39,19 +39,21 @@ export function debtorOf(call: OfficeCall, own: OwnAccount | undefined): BankAcc
   ])
 }
 
+type Written = { readonly name?: string | undefined; readonly plain?: boolean }
+
 /**
  * With a `debtor`, a SEPA file, and CSV for the payouts that it cannot have. `name` has no
- * extension. PAYOUT_REFUSED.
+ * extension. A `plain` CSV file is for a program, and not for a spreadsheet. PAYOUT_REFUSED.
  */
 export function bankFilesOf(
   call: OfficeCall,
   run: Pick<PayoutRun__Output, 'id' | 'madeAtMs'>,
   payouts: readonly Payout__Output[],
   debtor: BankAccount | undefined,
-  name = `payouts-${run.id}`,
+  { name = `payouts-${run.id}`, plain = false }: Written = {},
 ): Omit<BankFileBody, 'warnings'> {
   const all = payouts.map((payout) => transferOf(call, payout))
-  if (debtor === undefined) return { ...csvFile(call, `${name}.csv`, all), rest: null }
+  if (debtor === undefined) return { ...csvFile(call, `${name}.csv`, all, plain), rest: null }
   const transfers = all.filter((one) => sepaObstacle(one) === undefined)
   const others = all.flatMap((one) => {
     const why = sepaObstacle(one)
@@ -73,7 +75,8 @@ export function bankFilesOf(
       transfers,
     }),
     ...countOf(call, transfers),
-    rest: others.length === 0 ? null : { ...csvFile(call, `${name}-rest.csv`, others), reasons },
+    rest:
+      others.length === 0 ? null : { ...csvFile(call, `${name}-rest.csv`, others, plain), reasons },
   }
 }
 
@@ -91,12 +94,13 @@ export const countOf = (
   amount: moneyAt(call)(transfers.reduce((sum, { amount }) => sum + amount, 0)),
 })
 
-function csvFile(call: OfficeCall, name: string, transfers: readonly Transfer[]) {
+function csvFile(call: OfficeCall, name: string, transfers: readonly Transfer[], plain: boolean) {
   const { currency, currencyDecimals } = call.office.config
   const rows = transfers.map(({ id, bank, amount }) => [
-    ...[id, bank.holder, bank.number, bank.bankCode].map((text) => asText(text)),
+    ...[id, bank.holder, bank.number, bank.bankCode].map(plain ? asPlainText : asText),
     formatAmount(amount, currencyDecimals),
     currency,
   ])
-  return { name, text: csvHeader(header) + csvOf(rows), ...countOf(call, transfers) }
+  const text = (plain ? csvOf([header]) : csvHeader(header)) + csvOf(rows)
+  return { name, text, ...countOf(call, transfers) }
 }

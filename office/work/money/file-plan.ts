@@ -54,7 +54,7 @@ export function planFile(call: OfficeCall, known: Known, wanted: Wanted): FilePl
   const { stem, payouts } = isAgain
     ? earlierFile(known, wanted)
     : { stem: nextStem(known), payouts: source }
-  const { name, rest } = bankFilesOf(call, known.run, payouts, debtor, stem)
+  const { name, rest } = bankFilesOf(call, known.run, payouts, debtor, { name: stem })
   const restName = rest === null || withoutRest ? '' : rest.name
   const inRest = new Set(rest?.reasons.map(({ payoutId }) => payoutId))
   const moved = payouts

@@ -35,6 +35,11 @@ const formats = [
   ['csv', 'CSV'],
 ] as const
 
+const readers = [
+  ['spreadsheet', 'A spreadsheet'],
+  ['program', "The bank's program"],
+] as const
+
 const words = {
   new: { title: 'Download the bank file?', verb: 'Download bank file' },
   again: { title: 'Download the bank file again?', verb: 'Download again' },
@@ -121,12 +126,14 @@ function FetchDialog({
 }: Props & Closing & { readonly purpose: Purpose }) {
   const { run, fetches, unfiled, warnings } = detail
   const [format, setFormat] = useState(firstFormat(detail, purpose))
+  const [reader, setReader] = useState('spreadsheet')
   const [last] = fetches
   const work = async (text: (name: string) => string): Promise<string> => {
     const sepa = format === 'sepa' ? ownAccountIn(text) : undefined
     const request = {
       lastFetch: last?.serial,
       sepa,
+      plain: reader === 'program',
       // Browsers may block the second download of one click.
       withoutRest: true,
       ...(purpose.kind === 'again' && { file: purpose.file.name }),
@@ -156,6 +163,9 @@ function FetchDialog({
           {purpose.kind === 'new' ? <Unfiled detail={detail} /> : <FileLine file={purpose.file} />}
           {run.total.amount.currency === SEPA_CURRENCY && purpose.kind !== 'again' && (
             <Choice label="Format" value={format} options={formats} onChange={setFormat} />
+          )}
+          {format === 'csv' && (
+            <Choice label="File for" value={reader} options={readers} onChange={setReader} />
           )}
           {format === 'sepa' && <OwnAccountFields error={error} />}
           {format === 'sepa' && purpose.kind === 'new' && unfiled.reasons.length > 0 && (

@@ -50,6 +50,10 @@ function addRunCommands(parent: Command): void {
     'write the payouts that have no file yet to one for the bank',
   )
     .argument('[file]', 'default: payouts-RUN.csv or .xml; - is standard output')
+    .option(
+      '--plain',
+      "CSV for the bank's program, without the apostrophes that a spreadsheet needs",
+    )
     .option('--sepa <iban>', 'write a SEPA file (pain.001.001.09) that pays from this EEA account')
     .option('--holder <name>', 'with --sepa: whose account it is')
     .option('--bic <bic>', 'with --sepa: its BIC, if your bank asks for it')

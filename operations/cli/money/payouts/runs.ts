@@ -145,6 +145,7 @@ type FileFlags = {
   readonly again?: number
   readonly of?: string
   readonly replace?: string
+  readonly plain?: boolean
   readonly sepa?: string
   readonly holder?: string
   readonly bic?: string
@@ -186,7 +187,7 @@ export async function saveBankFile(
     if (rest !== undefined) requireRoomAt(restPath(name))
   }
   const [of, replaces] = [flags.of, flags.replace].map((name) => name && basename(name))
-  const request = { lastFetch, sepa, file: of, replaces }
+  const request = { lastFetch, sepa, file: of, replaces, plain: flags.plain }
   const fetching = fetchBankFile(connection.call(), id, request, requireRoom)
   const { text, rest, ...fields } = await fetching.catch(namingAnswer)
   const [file, restFile] = [given ?? fields.name, restPath(fields.name)]
