@@ -94,18 +94,21 @@ export function metadataRules(market: () => Market): void {
       { kind: 'frontPage', itemId: null, path: logo },
       { kind: 'shop', itemId: null, sellerId, path: ofShop },
     ])
-    expect((await get(cleanPathOf(shopLogo.bytes).replace('pictures', 'logos'))).status).toBe(200)
     const pictures = files.map(cleanPathOf)
     for (const { id } of [small, large]) {
       expect((await seller.getItem(id)).item).toMatchObject({ pictures, hidden: {} })
     }
     expect((await seller.getItem(large.id)).etag).not.toBe(seen.etag)
     expect(JSON.stringify(await seller.listChanges({ cursor }))).toContain(pictures.at(-1))
+    // The logo of a suspended seller is not public.
+    await said('accounts', 'reinstate', 'seller', name)
+    expect((await get(cleanPathOf(shopLogo.bytes).replace('pictures', 'logos'))).status).toBe(200)
     for (const path of [...paths, logo, ofShop]) {
       await eventually(async () => expect((await get(path)).status).toBe(404))
     }
     expect(await said('items', 'clean-pictures')).toBe('No picture has metadata.\n')
-    expect(await latest(4)).toMatchObject([
+    expect(await latest(5)).toMatchObject([
+      { action: 'reinstate account' },
       { action: 'clean pictures', subject: 'shops', note: '1 found', isDone: true },
       { action: 'change front page' },
       { action: 'set logo' },
