@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { PurchaseId } from '../../common/ids.ts'
 import { isLegalTransition, type PurchaseState } from '../../common/purchase-states.ts'
 import { groupVersionTable } from '../../replication/state-machine/state-tables.ts'
@@ -6,6 +6,7 @@ import { stateVersion } from '../../replication/state-machine/versions.ts'
 import { accounts } from '../accounts/tables.ts'
 import { advance, reservedLines, World } from '../world.fixture.ts'
 import type { Admitted } from './outcomes.ts'
+import { ENDED_AT_ONCE, endPurchasesOfSuspended } from './suspended.ts'
 import { type PurchaseRow, purchases } from './tables.ts'
 
 const by = { claimedBy: 'buyer-2', claimSeconds: 20 }
@@ -107,6 +108,24 @@ it('one that the suspension has left to group time cannot be paid meanwhile', as
   const standing = { state: 'suspended', reason: '', revision: 1, isUntold: false } as const
   for (const buyer of world.tables.all(accounts)) world.tables.put(accounts, { ...buyer, standing })
   expect(await world.codeOf(advance('p1', 'paid'))).toBe('STALE_CLAIM')
+})
+
+it('group time walks the open purchases only while a suspension may have left some', async () => {
+  const world = await worldAfter(['reserved'])
+  const sweep = () => endPurchasesOfSuspended(0, world.tables, world.nowMs)
+  await sweep()
+  const select = vi.spyOn(world.tables, 'select')
+  await sweep()
+  expect(select).not.toHaveBeenCalled()
+
+  for (let at = 0; at < ENDED_AT_ONCE; at += 1) {
+    world.tables.put(purchases, { ...rowIn(world), id: `copy${at}` })
+  }
+  const waiting = () => world.tables.all(purchases).filter(({ state }) => state === 'reserved')
+  await suspend(world)
+  expect(waiting()).toHaveLength(1)
+  await sweep()
+  expect(waiting()).toEqual([])
 })
 
 it('until the group is upgraded, it goes on as in 0.5.0', async () => {

@@ -5,6 +5,7 @@
  */
 import { type Outcome, refuse } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { accountAt } from '../accounts/tables.ts'
 import { tickets } from '../queue/tables.ts'
@@ -25,19 +26,25 @@ export const ofSuspendedSql = `
     AND (SELECT standing ->> 'state' FROM state.accounts WHERE role = 'buyer' AND id = buyer_id) = 'suspended'
   ORDER BY stepped_at_ms, serial LIMIT ${ENDED_AT_ONCE}`
 
-/** `buyerId` 0: of all suspended buyers. */
+/** 1 while no suspended buyer has such a purchase. They can open none, so it lasts. */
+const SETTLED = 'suspensions settled'
+
+/** `buyerId` 0: of all suspended buyers. That reads nothing unless some may be left. */
 export async function endPurchasesOfSuspended(
   buyerId: number,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<'more' | 'done'> {
   if (!(await isGroupAt(SINCE_VERSION, tables))) return 'done'
+  if (buyerId === 0 && (await lastNumber(SETTLED, tables)) === 1) return 'done'
   const { rows } = await tables.select(ofSuspendedSql, [buyerId])
   for (const { id } of rows as Pick<PurchaseRow, 'id'>[]) {
     const purchase = await tables.get(purchases, { id })
     if (purchase !== undefined) giveUp(purchase, tables, groupTimeMs)
   }
-  return rows.length === ENDED_AT_ONCE ? 'more' : 'done'
+  const hasMore = rows.length === ENDED_AT_ONCE
+  if (hasMore || buyerId === 0) tables.put(counters, { name: SETTLED, value: hasMore ? 0 : 1 })
+  return hasMore ? 'more' : 'done'
 }
 
 function giveUp(purchase: PurchaseRow, tables: TableSession, groupTimeMs: number): void {
