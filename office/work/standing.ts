@@ -85,7 +85,8 @@ async function tellStanding(call: OfficeCall, sellerId: number): Promise<void> {
     call.withDeadline(),
   )
   if (!isUntold) return
-  const isSuspended = account?.standing === 'suspended'
+  // Only an approval puts an applicant's items on sale, whichever server has let her list them.
+  const isSuspended = account?.standing !== 'active'
   const standing = { context: unkeyedContext(), sellerId, isSuspended, revision }
   await products.setSellerStanding(standing, call.withDeadline())
   await customers.noteStandingTold(
