@@ -48,27 +48,25 @@ export async function listLookAlikes(
   return pageOf(await Promise.all(items), '/v1/look-alikes', query, nextCursor)
 }
 
-/** Adds `looksLike` to those who wait for approval, and are on that list. */
+/** Adds `looksLike` to those who wait for approval, and are on either side of a pair in that list. */
 export async function markApplicants(
   call: OfficeCall,
   accounts: readonly ManagedAccountBody[],
 ): Promise<ManagedAccountBody[]> {
   const waits = ({ standing }: ManagedAccountBody): boolean => standing === 'unapproved'
-  const ids = accounts.filter(waits).map(({ id }) => id)
-  if (ids.length === 0) return [...accounts]
+  if (!accounts.some(waits)) return [...accounts]
   const marks = new Map<number, ManagedAccountBody['looksLike']>()
-  // A page begins below its cursor.
-  const pages = pagesOf((cursor) =>
-    readLookAlikes(call, { cursor: cursor || String(Math.max(...ids) + 1), limit: PAGE_LIMIT_MAX }),
-  )
-  for await (const { lookAlikes, marketplaceName, nextCursor } of pages) {
+  const named = ({ sellerId, name }: NamedShop__Output) => ({ sellerId, name })
+  const pages = pagesOf((cursor) => readLookAlikes(call, { cursor, limit: PAGE_LIMIT_MAX }))
+  for await (const { lookAlikes, marketplaceName } of pages) {
     for (const { shop, other, isLikeMarketplace } of lookAlikes) {
-      marks.set(shop?.sellerId ?? 0, {
-        marketplace: isLikeMarketplace ? marketplaceName : null,
-        shop: other && { sellerId: other.sellerId, name: other.name },
-      })
+      assert(shop !== null, 'a look-alike has a shop')
+      const marketplace = isLikeMarketplace ? marketplaceName : null
+      marks.set(shop.sellerId, { marketplace, shop: other && named(other) })
+      if (other !== null && !marks.has(other.sellerId)) {
+        marks.set(other.sellerId, { marketplace: null, shop: named(shop) })
+      }
     }
-    if (Number(nextCursor) <= Math.min(...ids)) break
   }
   return accounts.map((account) => {
     const looksLike = waits(account) ? marks.get(account.id) : undefined

@@ -202,6 +202,12 @@ export function applicantRules(market: () => OfficeMarket): void {
     await first.refuseAccount(account, { reason: why })
     await first.reinstateAccount(account)
     expect(await waiting()).toEqual([expect.not.objectContaining({ looksLike: expect.anything() })])
+    // She is also marked if the other shop has taken the name after her.
+    const { name: hers } = await seller.me()
+    const later = await newSeller(report, hers)
+    const shop = { sellerId: (await later.me()).id, name: hers }
+    expect(await waiting()).toMatchObject([{ id, looksLike: { shop } }])
+    await later.changeShop({ name: uniqueName('Forge') })
     await first.refuseAccount(account, { reason: why })
     await first.deleteAccount(account)
     await eventually(async () => {
