@@ -78,6 +78,17 @@ it('looks for the picture again after a second, and keeps no failure', async () 
   expect(counts).toMatchObject({ found: 1, made: 1 })
 })
 
+it('asks once for all requests, and does not wait long for a group that hangs', async () => {
+  const { ask, get } = open()
+  await get('x')
+  vi.advanceTimersByTime(1_000)
+  const confirm = vi.fn(() => new Promise(() => {}))
+  const answers = Promise.all([ask('x', { confirm }), ask('x', { confirm })])
+  await vi.advanceTimersByTimeAsync(200)
+  expect(await answers).toEqual(['thumbnail', 'thumbnail'])
+  expect(confirm).toHaveBeenCalledTimes(1)
+})
+
 it('a crawler that fills the queue gets whole pictures, and others still get their turn', async () => {
   const { ask, finish } = open()
   const crawled = Promise.all(Array.from({ length: 100 }, (_, at) => ask(`x${at}`)))

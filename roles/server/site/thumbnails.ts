@@ -16,6 +16,8 @@ const ENTRY_BYTES = 500
 const FRESH_MS = 1_000
 /** Until this time, a thumbnail is also served if the group cannot say that. */
 const UNCONFIRMED_MAX_MS = 60_000
+/** Until then, a request waits only so long for the group. */
+const CONFIRM_WAIT_MS = 200
 /** Each holds its picture in memory. */
 const WAITING_MAX = 64
 /** From the beginning of a request. nginx waits for 7 s. */
@@ -48,6 +50,7 @@ export const isNotFound = (error: unknown): boolean =>
 
 export class Thumbnails {
   readonly #entries: LruMap<string, Entry>
+  readonly #confirming = new Map<string, Promise<undefined>>()
   /** One at a time: of Node's four threads, the others are left for passwords and files. */
   readonly #queue = new TaskQueue(1, WAITING_MAX)
   readonly #limiter = new AddressLimiter(MADE_PER_SECOND, MADE_BURST)
@@ -71,13 +74,12 @@ export class Thumbnails {
     if (kept !== undefined) {
       const ageMs = beganAtMs - kept.foundAtMs
       if (ageMs >= FRESH_MS) {
-        try {
-          await request.confirm()
-          keep(kept.picture)
-        } catch (error) {
-          // Otherwise an outage would bring it back.
-          if (isNotFound(error)) this.#entries.set(key, { ...kept, foundAtMs: -Infinity })
-          if (isNotFound(error) || ageMs >= UNCONFIRMED_MAX_MS) throw error
+        const confirming = this.#confirm(key, kept, request)
+        if (ageMs >= UNCONFIRMED_MAX_MS) await confirming
+        else {
+          await unlessLate(confirming, beganAtMs + CONFIRM_WAIT_MS).catch((error) => {
+            if (isNotFound(error)) throw error
+          })
         }
       }
       return { picture: kept.picture, isSubstitute: false }
@@ -92,6 +94,22 @@ export class Thumbnails {
       picture = await unlessLate(this.#queue.run(make, address), beganAtMs + WAIT_MAX_MS)
     }
     return { picture: picture ?? original, isSubstitute: picture === undefined }
+  }
+
+  /** Requests that come meanwhile share the answer. */
+  #confirm(key: string, { picture }: Entry, request: ThumbnailRequest): Promise<undefined> {
+    const ask = async (): Promise<undefined> => {
+      const foundAtMs = performance.now()
+      await request.confirm().catch((error) => {
+        // Otherwise an outage would bring it back.
+        if (isNotFound(error)) this.#entries.set(key, { picture, foundAtMs: -Infinity })
+        throw error
+      })
+      this.#entries.set(key, { picture, foundAtMs })
+    }
+    return this.#confirming.getOrInsertComputed(key, () =>
+      ask().finally(() => this.#confirming.delete(key)),
+    )
   }
 }
 
