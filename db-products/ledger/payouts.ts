@@ -30,7 +30,7 @@ import type { Payout__Output, PayoutReply__Output } from '../gen/index.ts'
 import { stateOfSeller } from '../items/hidden.ts'
 import { type PayeeRow, payees, standings } from '../sellers/tables.ts'
 import { book, findPayee } from './book.ts'
-import { movePayouts, noteFetch, refuseIfFetched } from './fetches.ts'
+import { endFetch, movePayouts, noteFetch, refuseIfFetched } from './fetches.ts'
 import { doubtfulSellersSql, isLive } from './live.ts'
 import { changedReply } from './payees.ts'
 import { lockCounter, seriesCounter } from './restored.ts'
@@ -73,9 +73,11 @@ const newFetch = z.object({
   serial: integer(1, Number.MAX_SAFE_INTEGER),
   operator: field.textOrNone(NAME_LENGTH_MAX),
   lastFetch: fetchSerial,
-  // Log entries of 0.5.0 and earlier lack these two.
+  // Log entries of 0.5.0 and earlier lack the fields below.
   files: z.array(fileName).max(2).optional(),
   moves: z.array(move).max(MOVES_MAX).optional(),
+  stage: z.enum(['begun', 'finished', 'abandoned']).optional(),
+  replaces: fileName.optional(),
 })
 const lostPayout = ofPayout.extend({ amount: integer(1, AMOUNT_MAX), reference: note })
 
@@ -107,12 +109,20 @@ export const payoutCalls = {
     callers: onlyOperator,
     route: 'chosen',
     refusals: ['PAYOUT_NOT_FOUND', 'PAYOUT_REFUSED'],
-    shape: newFetch.refine(({ files, moves }) => !moves?.length || Boolean(files?.length), {
-      path: ['files'],
-      error: 'must name the files of the moves',
-    }),
-    async apply({ runId, serial, operator, lastFetch, files = [], moves = [] }, tables, atMs) {
-      const fetch = { serial, operator, atMs, ...(files.length > 0 && { files }) }
+    shape: newFetch.refine(
+      (one) => !(one.moves?.length || one.stage) || Boolean(one.files?.length),
+      {
+        path: ['files'],
+        error: 'must name the files of the moves or of the stage',
+      },
+    ),
+    async apply(step, tables, atMs) {
+      const { runId, serial, operator, lastFetch, files = [], moves = [], stage, replaces } = step
+      if (stage === 'finished' || stage === 'abandoned') {
+        return await endFetch(runId, { serial, lastFetch, stage }, tables)
+      }
+      const begun = stage && { stage, ...(replaces !== undefined && { replaces }) }
+      const fetch = { serial, operator, atMs, ...(files.length > 0 && { files }), ...begun }
       const outcome = await noteFetch(runId, fetch, lastFetch, tables)
       if (outcome.ok) await movePayouts(runId, moves, tables)
       return outcome

@@ -199,6 +199,9 @@ function wholeRun(parts: readonly PayoutRun__Output[]): PayoutRun__Output {
     isComplete: parts.length >= first.groups && parts.every(({ isComplete }) => isComplete),
     isBeforeRestore: parts.some(({ isBeforeRestore }) => isBeforeRestore),
     counts: counts.map((ofState) => ofState.reduce(added)),
-    fetches: [...groupBy(fetches, ({ serial }) => serial).values()].map(([one]) => one),
+    fetches: [...groupBy(fetches, ({ serial }) => serial).values()].map(
+      // Only one group stores the stage.
+      (same) => same.find(({ stage }) => stage !== undefined) ?? same[0],
+    ),
   }
 }

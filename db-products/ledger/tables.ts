@@ -128,6 +128,10 @@ export type Fetch = {
   readonly operator: string
   /** Their names. Releases up to 0.5.0 have not stored them. */
   readonly files?: readonly string[]
+  /** Nobody has got its files. Once it is abandoned, nobody ever will. */
+  readonly stage?: 'begun' | 'abandoned'
+  /** With `stage`: the file that its payouts were in. */
+  readonly replaces?: string
 }
 
 /** This group's part of a run. */

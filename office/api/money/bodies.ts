@@ -123,7 +123,8 @@ const fetched = z.object({
   at: time,
   operator: z.string().nullable().meta({ description: 'Null: the command line.' }),
   files: z.array(z.string()).nullable().meta({
-    description: 'Their names. Null: an earlier release has not recorded them.',
+    description:
+      'Their names. Empty: it has not finished. Null: an earlier release has not recorded them.',
   }),
 })
 

@@ -16,13 +16,15 @@ import { checked, type OfficeCall } from '../office.ts'
 import { finishing, withAuditLog } from '../audit-log.ts'
 import { bankFilesOf, debtorOf } from './bank-formats.ts'
 import {
+  abandonFetches,
+  endFetch,
   fetchesText,
   fetching,
-  isUnfinished,
   noteOfFetch,
   readCancelled,
-  readFetches,
+  readUnderWay,
   storeFetch,
+  unfinishedOf,
 } from './fetches.ts'
 import { planFile } from './file-plan.ts'
 import { type FiledPayout, filesBody, isOpen, readFiled } from './files.ts'
@@ -34,11 +36,9 @@ const refusal = (message: string): AppError => new AppError('PAYOUT_REFUSED', { 
 
 /** With what the operator should know before fetching a file. PAYOUT_NOT_FOUND. */
 export async function getRun(call: OfficeCall, id: string): Promise<RunDetailBody> {
-  const run = await readRun(call, id)
-  const fetches = await readFetches(call, run)
-  const payouts = await readFiled(call, run, fetches)
+  const { run, fetches, payouts } = await readFiled(call, checked(requests.runKey, { id }).id)
   const warnings = await warningsAbout(call, payouts.filter(isOpen))
-  return { run: runBody(call, run), ...filesBody(call, payouts), fetches, warnings }
+  return { run: runBody(call, run), ...filesBody(call, payouts), fetches: [...fetches], warnings }
 }
 
 /**
@@ -66,43 +66,55 @@ export async function fetchBankFile(
   await requireClearRun(call, id)
   const entry = { action: fetching, subject: `run ${id}`, note: noteOfFetch(request) }
   return await withAuditLog(call, entry, async ({ serial }) => {
-    // After this entry is in the log, so that it has the files of each fetch that has ended.
-    const present = await readRun(call, id)
-    const [fetches, cancelled] = await Promise.all([
-      readFetches(call, present, serial),
-      readCancelled(call, present),
+    // After this entry is in the log, and before the payouts, which then show each ended fetch.
+    const underWay = await readUnderWay(call, run)
+    const [{ run: present, fetches, payouts: filed }, cancelled] = await Promise.all([
+      readFiled(call, id, serial),
+      readCancelled(call, run),
     ])
     const [newest] = fetches
     if (newest !== undefined && newest.serial > serial) throw fetchedBefore(id, fetches)
     const own = present.fetches.find((one) => one.serial === serial)?.files ?? []
-    const filed = await readFiled(call, present, fetches)
     const payouts = beforeFirstTry(filed, { own, fetches, replaces: wanted.replaces })
-    const plan = planFile(call, { run, payouts, fetches }, { ...wanted, debtor })
+    const others = unfinishedOf(present).filter((one) => one.serial !== serial)
+    const unfinished = others.flatMap(({ files }) => files)
+    const plan = planFile(call, { run, payouts, fetches, unfinished }, { ...wanted, debtor })
     if (newest !== undefined && newest.serial !== lastFetch) {
-      const isInDoubt = lastFetch !== undefined || (await isUnfinished(call, run, newest))
+      const isInDoubt = lastFetch !== undefined || underWay.includes(newest.serial)
       if (plan.isAgain || isInDoubt) throw fetchedBefore(id, fetches)
     }
     const doubtful = plan.payouts.find((payout) => cancelled.has(payout.id))
     if (doubtful !== undefined) {
       throw refusal(`Somebody has begun to cancel payout ${doubtful.id}. Cancel it first.`)
     }
-    const { files, moves, stem } = plan
+    const { files, moves, stem, isAgain } = plan
     check?.(files)
-    await storeFetch(call, run, { serial, lastFetch: newest?.serial ?? 0, files, moves })
-    return await finishing(`The file ${files[0]} counts as fetched.`, async () => {
+    await abandonFetches(call, present, others)
+    const fetch = { serial, lastFetch: newest?.serial ?? 0, files }
+    const { replaces } = wanted
+    const begun = isAgain ? undefined : { ...(replaces !== undefined && { replaces }) }
+    await storeFetch(call, run, { ...fetch, moves, begun })
+    const write = async (): Promise<BankFileBody> => {
       // A cancellation or another fetch may have come just before.
-      const open = (await readFiled(call, run, fetches)).filter(
-        (payout) => isOpen(payout) && files.includes(payout.inFile ?? ''),
+      const open = (await readFiled(call, id, serial)).payouts.filter(
+        (one) => isOpen(one) && files.some((name) => name === one.file || name === one.inFile),
       )
-      if (open.length === 0) throw refusal('It has no open payouts.')
+      if (open.length === 0) throw refusal(`No open payout is left for ${files[0]}.`)
       const written = bankFilesOf(call, run, open, debtor, { name: stem, plain })
       return { ...written, warnings: await warningsAbout(call, open) }
-    })
+    }
+    if (isAgain) return await finishing(`The file ${files[0]} counts as fetched.`, write)
+    const written = await write()
+    // Last, so that a fetch that fails before has handed out nothing.
+    await endFetch(call, run, { ...fetch, stage: 'finished' })
+    return written
   })
 }
 
 function fetchedBefore(runId: string, fetches: readonly FetchBody[]): AppError {
-  const risk = 'If the bank gets it twice, sellers are paid twice. Confirm that you need it again.'
+  const risk = fetches.every(({ files }) => files?.length === 0)
+    ? 'Confirm that you want to fetch it instead.'
+    : 'If the bank gets it twice, sellers are paid twice. Confirm that you need it again.'
   const message = `${fetchesText(runId, fetches)} ${risk}`
   return new AppError('PAYOUT_REFUSED', {
     message,

@@ -5,7 +5,12 @@
  * 0.3.0 has stored its fetches only in the audit log, so those entries count, too. Both actions
  * enter it first, and then read it. So if two operators act at once, the later learns of the
  * earlier.
+ *
+ * A fetch of new files can fail halfway. So it hands them out only once the first group has stored
+ * that it is finished. Until then, its payouts count as being where they were. Whoever acts on
+ * that abandons the fetch first, so that it can no longer finish.
  */
+import { assert } from '../../../common/assert.ts'
 import { MOVES_MAX } from '../../../common/ledger/payouts.ts'
 import type { Action__Output } from '../../../db-customers/api.ts'
 import type { PayoutRun__Output } from '../../../db-products/api.ts'
@@ -45,7 +50,7 @@ async function findEntries(call: OfficeCall, wanted: Wanted): Promise<Action__Ou
 
 /**
  * Newest first. `own`: the serial of the caller's entry, which is left out. So is a later fetch
- * that has only begun: it is about to learn of the caller.
+ * that has only begun: it is about to learn of the caller. An unfinished fetch has no files.
  */
 export async function readFetches(
   call: OfficeCall,
@@ -57,7 +62,10 @@ export async function readFetches(
     .filter(({ serial, isDone }) => isDone || serial < own)
     // An entry with a format hands out no file before the groups have stored its name.
     .map((entry) => ({ ...entry, files: /^(CSV|SEPA)/.test(entry.note) ? [] : null }))
-  const stored = run.fetches.map((one) => ({ ...one, files: one.files.length ? one.files : null }))
+  const stored = run.fetches.map(({ files, stage, ...one }) => ({
+    ...one,
+    files: stage ? [] : files.length > 0 ? files : null,
+  }))
   return [...new Map([...logged, ...stored].map((one) => [one.serial, one])).values()]
     .filter(({ serial }) => serial !== own)
     .sort((a, b) => b.serial - a.serial)
@@ -66,14 +74,16 @@ export async function readFetches(
     })
 }
 
-/** Whether that fetch was begun and has not ended. It may be under way. */
-export async function isUnfinished(
-  call: OfficeCall,
-  run: PayoutRun__Output,
-  { serial }: FetchBody,
-): Promise<boolean> {
+type StoredFetch = PayoutRun__Output['fetches'][number]
+
+/** Nobody has got their files. */
+export const unfinishedOf = ({ fetches }: PayoutRun__Output): StoredFetch[] =>
+  fetches.filter(({ stage }) => stage !== undefined)
+
+/** The serials of the fetches whose entries are open. They may be under way. */
+export async function readUnderWay(call: OfficeCall, run: PayoutRun__Output): Promise<number[]> {
   const entries = await findEntries(call, { action: fetching, subjectStart: `run ${run.id}` })
-  return entries.some((entry) => entry.serial === serial && !entry.isDone)
+  return entries.filter(({ isDone }) => !isDone).map(({ serial }) => serial)
 }
 
 /** The ids of the payouts whose cancellation was begun. */
@@ -93,7 +103,12 @@ type NewFetch = {
   readonly serial: number
   readonly lastFetch: number
   readonly files: string[]
+}
+
+type Moves = {
   readonly moves: readonly Move[]
+  /** Only for new files. They need `endFetch`. */
+  readonly begun: { readonly replaces?: string } | undefined
 }
 
 /**
@@ -103,29 +118,60 @@ type NewFetch = {
 export async function storeFetch(
   call: OfficeCall,
   { id: runId, groups }: PayoutRun__Output,
-  { moves, ...fetch }: NewFetch,
+  { moves, begun, ...fetch }: NewFetch & Moves,
 ): Promise<void> {
-  for (let at = 0; at === 0 || at < moves.length; at += MOVES_MAX) {
-    const step = {
-      ...fetch,
-      runId,
-      operator: call.operator,
-      moves: moves.slice(at, at + MOVES_MAX),
+  // Moves to no file come last, because they also count if the fetch does not finish.
+  const steps = [moves.filter(({ to }) => to), moves.filter(({ to }) => !to)].flatMap(inSteps)
+  for (const some of steps.length > 0 ? steps : [[]]) {
+    const step = { ...fetch, runId, operator: call.operator, moves: some }
+    for (const [at, group] of call.office.productGroups.slice(0, groups).entries()) {
+      const stage = at === 0 && begun && { stage: 'begun', ...begun }
+      await group.noteFetch({ context: unkeyedContext(), ...step, ...stage }, call.withDeadline())
     }
-    for (const group of call.office.productGroups.slice(0, groups)) {
-      await group.noteFetch({ context: unkeyedContext(), ...step }, call.withDeadline())
-    }
+  }
+}
+
+const inSteps = (moves: readonly Move[]): Move[][] =>
+  Array.from({ length: Math.ceil(moves.length / MOVES_MAX) }, (_, at) =>
+    moves.slice(at * MOVES_MAX, (at + 1) * MOVES_MAX),
+  )
+
+/** PAYOUT_REFUSED if it has ended in the other way, and after another fetch. */
+export async function endFetch(
+  call: OfficeCall,
+  { id: runId }: PayoutRun__Output,
+  ending: NewFetch & { readonly stage: 'finished' | 'abandoned' },
+): Promise<void> {
+  const [first] = call.office.productGroups
+  assert(first !== undefined, 'a run has a group')
+  const step = { ...ending, runId, operator: call.operator, moves: [] }
+  await first.noteFetch({ context: unkeyedContext(), ...step }, call.withDeadline())
+}
+
+/** Afterwards none of `some` can hand out a file. PAYOUT_REFUSED if one has finished meanwhile. */
+export async function abandonFetches(
+  call: OfficeCall,
+  run: PayoutRun__Output,
+  some: readonly StoredFetch[],
+): Promise<void> {
+  const lastFetch = Math.max(...run.fetches.map(({ serial }) => serial))
+  for (const { serial, files } of some.filter(({ stage }) => stage === 'begun')) {
+    await endFetch(call, run, { serial, files, lastFetch, stage: 'abandoned' })
   }
 }
 
 const NAMED_MAX = 5
 
 /** A sentence. `fetches` is not empty. */
-export function fetchesText(runId: string, fetches: readonly FetchBody[]): string {
+export function fetchesText(runId: string, all: readonly FetchBody[]): string {
+  const withFiles = all.filter(({ files }) => files?.length !== 0)
+  const fetches = withFiles.length > 0 ? withFiles : all
   const named = fetches.slice(0, NAMED_MAX).map(({ operator, at }) => {
     const who = operator === null ? 'on the command line' : `by ${operator}`
     return `${who} at ${at.slice(0, 16).replace('T', ' ')} UTC`
   })
   const more = fetches.length > NAMED_MAX ? ', and earlier' : ''
-  return `A file of run ${runId} was fetched ${named.join(', ')}${more}.`
+  const when = `${named.join(', ')}${more}`
+  if (withFiles.length > 0) return `A file of run ${runId} was fetched ${when}.`
+  return `A file of run ${runId} was to be fetched ${when}, but that has not finished.`
 }

@@ -21,6 +21,8 @@ type Known = {
   readonly run: PayoutRun__Output
   readonly payouts: readonly FiledPayout[]
   readonly fetches: readonly FetchBody[]
+  /** The files of other fetches that have not finished. */
+  readonly unfinished: readonly string[]
 }
 
 export type FilePlan = {
@@ -57,11 +59,13 @@ export function planFile(call: OfficeCall, known: Known, wanted: Wanted): FilePl
   const { name, rest } = bankFilesOf(call, known.run, payouts, debtor, { name: stem })
   const restName = rest === null || withoutRest ? '' : rest.name
   const inRest = new Set(rest?.reasons.map(({ payoutId }) => payoutId))
-  const moved = payouts
-    .map((payout) => ({ ...payout, to: inRest.has(payout.id) ? restName : name }))
-    .filter(({ inFile, to }) => to !== (inFile ?? ''))
-  if (isAgain && moved.length > 0) throw needsReplacing(known, namesOf(payouts))
-  const moves = moved.map(({ sellerId, file: from = '', to }) => ({ sellerId, from, to }))
+  const placed = payouts.map((one) => ({ ...one, to: inRest.has(one.id) ? restName : name }))
+  if (isAgain && placed.some(({ inFile, to }) => to !== inFile)) {
+    throw needsReplacing(known, namesOf(payouts))
+  }
+  const moves = placed
+    .map(({ sellerId, file: from = '', to }) => ({ sellerId, from, to }))
+    .filter(({ from, to }) => from !== to)
   return { stem, files: restName ? [name, restName] : [name], payouts, moves, isAgain }
 }
 
@@ -92,8 +96,8 @@ function needsReplacing({ run, fetches }: Known, names: readonly string[]): AppE
 }
 
 /** No name is used twice, because a SEPA file's id is made of it. */
-function nextStem({ run, payouts, fetches }: Known): string {
-  const numbers = allNames(payouts, fetches).map((name) =>
+function nextStem({ run, payouts, fetches, unfinished }: Known): string {
+  const numbers = [...allNames(payouts, fetches), ...unfinished].map((name) =>
     Number(/-file(\d+)/.exec(name)?.[1] ?? 1),
   )
   const number = Math.max(0, ...numbers) + 1

@@ -7,9 +7,14 @@ import type { FetchBody, RunDetailBody, SepaObstacle } from '../../api/money/bod
 import { SEPA_CURRENCY } from '../../api/money/words.ts'
 import type { OfficeCall } from '../office.ts'
 import { countOf } from './bank-formats.ts'
+import { readFetches, unfinishedOf } from './fetches.ts'
+import { readRun } from './runs.ts'
 import { sepaObstacle } from './sepa.ts'
 
-/** `file` is what the group has stored. `inFile` also knows the files of earlier releases. */
+/**
+ * `file` is what the group has stored. `inFile` also knows the files of earlier releases, and
+ * ignores a file whose fetch has not finished.
+ */
 export type FiledPayout = Payout__Output & { readonly inFile: string | null }
 
 export const isOpen = ({ state }: Payout__Output): boolean => state === 'open'
@@ -23,6 +28,8 @@ export function notForSepa(
   return sepaObstacle({ id, bank, amount })
 }
 
+export type FetchedRun = { readonly run: PayoutRun__Output; readonly fetches: readonly FetchBody[] }
+
 /**
  * A fetch that 0.5.0 or earlier has stored had all open payouts, but its format is unknown. If it
  * was SEPA, some were in a rest that nobody may have saved. So those count as a file of their own.
@@ -30,30 +37,40 @@ export function notForSepa(
 export function fileOf(
   call: OfficeCall,
   payout: Payout__Output,
-  fetches: readonly FetchBody[],
+  { run, fetches }: FetchedRun,
 ): string | null {
-  if (payout.file !== undefined) return payout.file
+  const { file } = payout
+  if (file !== undefined) {
+    const unfinished = unfinishedOf(run).find(({ files }) => files.includes(file))
+    return unfinished === undefined ? file : (unfinished.replaces ?? null)
+  }
   if (payout.state === 'cancelled' || fetches.every(({ files }) => files !== null)) return null
   const name = `payouts-${payout.runId}`
   if (call.office.config.currency !== SEPA_CURRENCY) return `${name}.csv`
   return notForSepa(call, payout) ? `${name}-rest` : name
 }
 
-/** All payouts of the run, in any state, by the id of the seller. */
+/**
+ * All payouts of the run, in any state, by the id of the seller. `own`: as for `readFetches`.
+ * The run is read last, so that it has the fetch of each file that a payout names.
+ */
 export async function readFiled(
   call: OfficeCall,
-  { id: runId }: PayoutRun__Output,
-  fetches: readonly FetchBody[],
-): Promise<FiledPayout[]> {
+  runId: string,
+  own?: number,
+): Promise<FetchedRun & { readonly payouts: FiledPayout[] }> {
   const request = { context: {}, runId, limit: PAGE_LIMIT_MAX }
   const pages = pagesOf((cursor) =>
     call.office.products.listPayouts({ ...request, cursor }, call.withDeadline()),
   )
   const all: Payout__Output[] = []
   for await (const { payouts } of pages) all.push(...payouts)
-  return all
-    .map((payout) => ({ ...payout, inFile: fileOf(call, payout, fetches) }))
+  const run = await readRun(call, runId)
+  const fetches = await readFetches(call, run, own)
+  const payouts = all
+    .map((payout) => ({ ...payout, inFile: fileOf(call, payout, { run, fetches }) }))
     .sort((a, b) => a.sellerId - b.sellerId)
+  return { run, fetches, payouts }
 }
 
 /** The files that have these payouts. */

@@ -19,8 +19,16 @@ import { lookUpNames, sellerOf } from '../names.ts'
 import { checked, type OfficeCall, pageOf } from '../office.ts'
 import { finishing, withAuditLog } from '../audit-log.ts'
 import { datedBankBody } from './balances.ts'
-import { cancelling, fetchesText, readFetches } from './fetches.ts'
-import { allNames, type FiledPayout, fileOf, isOpen, namesOf, readFiled } from './files.ts'
+import { abandonFetches, cancelling, fetchesText, readFetches } from './fetches.ts'
+import {
+  allNames,
+  type FetchedRun,
+  type FiledPayout,
+  fileOf,
+  isOpen,
+  namesOf,
+  readFiled,
+} from './files.ts'
 import { findRuns, readRun, runBody } from './runs.ts'
 import { moneyAt } from './sums.ts'
 
@@ -30,11 +38,16 @@ async function payoutBodies(
 ): Promise<ManagedPayoutBody[]> {
   const nameOf = await lookUpNames(call, payouts.map(sellerOf))
   const unfiled = payouts.filter((payout) => isOpen(payout) && payout.file === undefined)
-  const fetchesOf = new Map<string, FetchBody[]>()
-  for (const run of await findRuns(call, [...new Set(unfiled.map(({ runId }) => runId))])) {
-    fetchesOf.set(run.id, await readFetches(call, run))
+  const asked = [...unfiled, ...payouts.filter(({ file }) => file !== undefined)]
+  const runs = new Map<string, FetchedRun>()
+  for (const run of await findRuns(call, [...new Set(asked.map(({ runId }) => runId))])) {
+    const needsLog = unfiled.some(({ runId }) => runId === run.id)
+    runs.set(run.id, { run, fetches: needsLog ? await readFetches(call, run) : [] })
   }
-  const files = payouts.map((one) => fileOf(call, one, fetchesOf.get(one.runId) ?? []))
+  const files = payouts.map((one) => {
+    const fetched = runs.get(one.runId)
+    return fetched ? fileOf(call, one, fetched) : one.file
+  })
   return payouts.map(({ id, runId, sellerId, reference, reason, markedAtMs, ...payout }, at) => ({
     id,
     runId,
@@ -146,7 +159,9 @@ async function readPayout(call: OfficeCall, id: string, own?: number) {
   const fetches = await readFetches(call, run, own)
   const request = { context: {}, runId, sellerId, limit: 1 }
   const [payout] = (await call.office.products.listPayouts(request, call.withDeadline())).payouts
-  if (payout !== undefined) return { run, fetches, payout, inFile: fileOf(call, payout, fetches) }
+  if (payout !== undefined) {
+    return { run, fetches, payout, inFile: fileOf(call, payout, { run, fetches }) }
+  }
   throw new AppError('PAYOUT_NOT_FOUND', { message: `There is no payout ${runId}-${sellerId}.` })
 }
 
@@ -192,8 +207,15 @@ export async function cancelPayout(
   const allow = async (serial: number): Promise<Seen> => {
     const { run, fetches, payout, inFile } = await readPayout(call, id, serial)
     const isInDoubt = payout.state !== 'cancelled' && (inFile !== null || run.isBeforeRestore)
-    if (isUnsent || !isInDoubt)
-      return { lastFetch: fetches[0]?.serial ?? 0, file: payout.file ?? '' }
+    if (isUnsent || !isInDoubt) {
+      const { file = '' } = payout
+      // An unfinished fetch may still be under way, with this payout in its file.
+      const having = run.fetches.filter(({ files }) => isOpen(payout) && files.includes(file))
+      await abandonFetches(call, run, having).catch((error) => {
+        throw explained(error, 'cancelled')
+      })
+      return { lastFetch: fetches[0]?.serial ?? 0, file }
+    }
     const doubt = run.isBeforeRestore
       ? `Run ${run.id} is from before a restore.`
       : `${fetchesText(run.id, fetches)} This payout is in ${inFile}.`
@@ -242,8 +264,8 @@ export async function markRunPaid(
     const message = `Run ${id} was interrupted, so no file of it can have gone to the bank.`
     throw new AppError('PAYOUT_REFUSED', { message })
   }
-  const fetches = await readFetches(call, run)
-  const sent = sentAmong(id, await readFiled(call, run, fetches), fetches, paying)
+  const { payouts, fetches } = await readFiled(call, id)
+  const sent = sentAmong(id, payouts, fetches, paying)
   const markOne = async ({ sellerId, file = '' }: Payout__Output): Promise<boolean> => {
     const marking = { context: unkeyedContext(), runId: id, sellerId, state: 'paid', note, file }
     try {

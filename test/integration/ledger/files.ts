@@ -16,6 +16,7 @@ const [xml, csv, rest] = [`payouts-${id}.xml`, `payouts-${id}.csv`, `payouts-${i
 const second = (extension: string): string => `payouts-${id}-file2.${extension}`
 const sepa = { holder: 'Riverside', iban: 'DE89370400440532013000' }
 const reference = 'Transfer 1'
+const outage = () => Promise.reject(new AppError('UNAVAILABLE'))
 const swiss = { ...bank, number: 'CH9300762011623852957' }
 
 /** What a gRPC message has for the fields that a caller leaves out. */
@@ -72,6 +73,11 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
       groups,
       hooks,
       call,
+      /** Runs `event` once, before the `step`th NoteFetch from now on. */
+      atStep(step: number, event: () => Promise<unknown>): void {
+        let steps = 0
+        hooks.before = async (name) => name === 'noteFetch' && ++steps === step && event()
+      },
       files: async () => (await listed()).map(({ file }) => file),
       lastFetch: async () => (await getRun(call(), id)).fetches[0]?.serial,
       async mailed(): Promise<number[]> {
@@ -156,9 +162,89 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
     const first = call()
     await expect(fetchBankFile(first, id)).rejects.toMatchObject({ code: 'UNAVAILABLE' })
     hooks.before = async () => undefined
-    expect(await files()).toEqual([csv, null, csv, null])
-    await expect(fetchBankFile(call(), id)).rejects.toThrow('was fetched')
+    expect(await files()).toEqual([null, null, null, null])
     expect(sellersIn((await fetchBankFile(first, id)).text)).toEqual([1, 2, 3, 4])
+    expect(await files()).toEqual([csv, csv, csv, csv])
+    await expect(fetchBankFile(call(), id)).rejects.toThrow('was fetched')
+  })
+
+  // The first two store the moves, and the third finishes the fetch.
+  it.each([2, 3])('a fetch that fails at step %i has handed out no file [M11]', async (step) => {
+    const { call, files, atStep, lastFetch, mailed } = await newRun()
+    atStep(step, outage)
+    const first = call()
+    await expect(fetchBankFile(first, id)).rejects.toMatchObject({ code: 'UNAVAILABLE' })
+    expect(await getRun(call(), id)).toMatchObject({
+      files: [],
+      unfiled: { payouts: 4 },
+      fetches: [{ files: [] }],
+    })
+    const paying = (more = {}) => payouts.markRunPaid(call(), id, { reference, ...more })
+    await expect(paying()).rejects.toThrow('is in a bank file')
+    await expect(paying({ files: [csv] })).rejects.toThrow(`is in ${csv}`)
+    await expect(payouts.markPaid(call(), `${id}-1`, { reference })).rejects.toThrow('in no bank')
+
+    await expect(fetchBankFile(call(), id)).rejects.toThrow('has not finished')
+    const again = { sepa, withoutRest: true, lastFetch: await lastFetch() }
+    const next = await fetchBankFile(call(), id, again)
+    expect([next.name, sellersIn(next.text)]).toEqual([second('xml'), [1, 2, 3]])
+    await expect(fetchBankFile(first, id)).rejects.toThrow('was fetched')
+    expect(await files()).toEqual([next.name, next.name, next.name, null])
+    expect([(await paying()).marked, await mailed()]).toEqual([3, [1, 2, 3]])
+  })
+
+  it.each([2, 3])('a fetch that is overtaken at step %i gets no file [M11]', async (step) => {
+    const { call, atStep, lastFetch } = await newRun()
+    let text = ''
+    atStep(step, async () => {
+      text = (await fetchBankFile(call(), id, { lastFetch: await lastFetch() })).text
+    })
+    await expect(fetchBankFile(call(), id)).rejects.toMatchObject({ code: 'PAYOUT_REFUSED' })
+    expect(sellersIn(text)).toEqual([1, 2, 3, 4])
+  })
+
+  it('a fetch that finishes just before it is abandoned keeps its payouts [M11]', async () => {
+    const { call, files, atStep, lastFetch } = await newRun()
+    const [paused, resumed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+    atStep(3, () => {
+      paused.resolve()
+      return resumed.promise
+    })
+    const slow = fetchBankFile(call(), id)
+    await paused.promise
+    atStep(1, () => {
+      resumed.resolve()
+      return slow
+    })
+    const late = fetchBankFile(call(), id, { lastFetch: await lastFetch() })
+    await expect(late).rejects.toMatchObject({ code: 'PAYOUT_REFUSED' })
+    expect([sellersIn((await slow).text), await files()]).toEqual([
+      [1, 2, 3, 4],
+      [csv, csv, csv, csv],
+    ])
+  })
+
+  it('a fetch gets no file if a payout is cancelled before it finishes [M11]', async () => {
+    const { call, atStep } = await newRun()
+    atStep(3, () => payouts.cancelPayout(call(), `${id}-2`, { reason: 'No.' }))
+    await expect(fetchBankFile(call(), id)).rejects.toMatchObject({ code: 'PAYOUT_REFUSED' })
+    expect(sellersIn((await fetchBankFile(call(), id)).text)).toEqual([1, 3, 4])
+  })
+
+  it('a replacement that fails halfway leaves the payouts in the old file [M11]', async () => {
+    const { call, files, atStep, lastFetch } = await newRun()
+    const old = await fetchBankFile(call(), id)
+    const replacing = () => fetchBankFile(call(), id, { sepa, withoutRest: true, replaces: csv })
+    atStep(2, outage)
+    await expect(replacing()).rejects.toMatchObject({ code: 'UNAVAILABLE' })
+    expect(await files()).toEqual([csv, csv, csv, csv])
+    await expect(fetchBankFile(call(), id)).rejects.toThrow('Confirm that you need it again')
+    expect(await fetchBankFile(call(), id, { lastFetch: await lastFetch() })).toEqual(old)
+    const { name, text } = await replacing()
+    expect([sellersIn(text), await files()]).toEqual([
+      [1, 2, 3],
+      [name, name, name, null],
+    ])
   })
 
   it('a payout whose file is replaced meanwhile is not marked with the old one [M11]', async () => {
