@@ -16,7 +16,7 @@ const CALL_TIMEOUT_MS = 30_000
 /** With this pause after each page, the work takes a third of the time. */
 const PAUSE_PER_PAGE_TIME = 2
 const PAUSE_MAX_MS = 1_000
-/** Once a group is done, servers ask so many times less often, to learn of a restore. */
+/** Once a group is done, servers ask so many times less often, to learn of new work. */
 const TURNS_WHEN_DONE = 4
 
 const withDeadline = (): { readonly deadline: Deadline } => ({
@@ -35,7 +35,7 @@ export async function cleanGroup(
   group: Group,
   { doneAtRestore, signal, onCleaned }: Cleaning,
 ): Promise<number | undefined> {
-  // What one replica knows is enough to learn of a restore.
+  // What one replica knows is enough to learn of a restore, or that a pass must be repeated.
   const known =
     doneAtRestore === undefined ? undefined : { context: { local: true }, doneAtRestore }
   if (known && (await group.checkPicturePage(known, withDeadline())).isDone) return doneAtRestore
@@ -47,7 +47,8 @@ export async function cleanGroup(
       const request = { context: unkeyedContext(), ...picture }
       if ((await group.cleanPicture(request, withDeadline())).isReplaced) onCleaned(picture.owner)
     }
-    const end = { context: unkeyedContext(), after: page.after, next: page.next }
+    const { after, next, hasMissing } = page
+    const end = { context: unkeyedContext(), after, next, hasMissing }
     if (!(await group.endPicturePage(end, withDeadline())).isNoted) break
     const pageMs = performance.now() - startedAtMs
     await pause(Math.min(PAUSE_PER_PAGE_TIME * pageMs, PAUSE_MAX_MS), signal)

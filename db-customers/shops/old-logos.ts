@@ -61,9 +61,10 @@ export const oldLogoCalls = {
   checkPicturePage: query({
     callers: ['buyers'],
     shape: pageRequest,
-    answer: (request, source) =>
+    answer: (request, source, { groupTimeMs }) =>
       checkPage(request, source, {
         restoreCounter,
+        nowMs: groupTimeMs(),
         pageAfter: (sellerId) => pageAfter(sellerId, source),
         read: async (hash) =>
           (await findRows(source, logos, [{ hash }]))[0] ??

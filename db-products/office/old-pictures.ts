@@ -60,9 +60,10 @@ export const oldPictureCalls = {
     callers: ['buyers'],
     route: 'chosen',
     shape: pageRequest,
-    answer: (request, source, { pictures }) =>
+    answer: (request, source, { pictures, groupTimeMs }) =>
       checkPage(request, source, {
         restoreCounter: seriesCounter,
+        nowMs: groupTimeMs(),
         pageAfter: (serial) => pageAfter(serial, source),
         read: (hash) => pictures.find(hash, { address: '', accountId: 0 }, source),
       }),

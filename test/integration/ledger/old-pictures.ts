@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { cleanGroup } from '../../../buyer/pictures/clean.ts'
 import { photo, secret } from '../../../common/metadata/photo.fixture.ts'
+import { DAY_MS } from '../../../common/time.ts'
 import { productsCalls } from '../../../db-products/calls.ts'
 import { noCommittedRows } from '../../../platform/postgres/tables/committed-rows.ts'
 import type { Group } from './group.ts'
@@ -9,14 +10,19 @@ import type { Group } from './group.ts'
 const mug = { name: 'Mug', category: 3, keywords: [], condition: 'new', price: 5, quantity: 1 }
 const own = { sellerId: 7, ifVersion: 0, picturesMaxBytes: 0 }
 
-/** As a buyer server sees the group. `reads` has the hashes of the pictures that it has read. */
-function serverOf({ client, calls }: Group) {
+/**
+ * As a buyer server sees the group. `reads` has the hashes of the pictures that it has read.
+ * `lost`: those that the bucket lacks.
+ */
+function serverOf({ client, calls, groupTimeMs }: Group, lost: readonly string[] = []) {
   const reads: string[] = []
   async function find(hash: string) {
     reads.push(hash)
+    if (lost.includes(hash)) return null
     return (await client.query('SELECT * FROM state.pictures WHERE hash = $1', [hash])).rows[0]
   }
-  const [source, context] = [{ pool: client, rows: noCommittedRows }, { pictures: { find } }]
+  const source = { pool: client, rows: noCommittedRows }
+  const context = { pictures: { find }, groupTimeMs }
   const checkPicturePage = (request: never) =>
     productsCalls.checkPicturePage.answer(request, source as never, context as never)
   const clean = (more: Partial<Parameters<typeof cleanGroup>[1]> = {}) =>
@@ -58,6 +64,29 @@ export function oldPictureTests(open: (options?: object) => Promise<Group>): voi
     expect(rows).toHaveLength(10)
     const later = serverOf(group)
     expect([await later.clean(), later.reads]).toEqual([0, []])
+  })
+
+  it('are looked for once a day while the bucket lacks one [I14]', async () => {
+    const group = await open({ version: 24 })
+    for (let at = 0; at < 10; at += 1) {
+      await store(group, Buffer.concat([await photo(), Buffer.of(at)]))
+    }
+    await group.upgrade()
+    const { rows } = await group.client.query('SELECT pictures FROM state.items WHERE serial = 1')
+    const lost: string[] = rows[0].pictures
+    const doneAtRestore = await serverOf(group, lost).clean()
+    expect([doneAtRestore, await leaks(group)]).toEqual([0, 1])
+    async function picturesReadAfter(durationMs: number, missing: string[] = []): Promise<number> {
+      await group.jump(durationMs)
+      const { clean, reads } = serverOf(group, missing)
+      await clean({ doneAtRestore })
+      return reads.length
+    }
+    // The question whether there is work reads the first page, too.
+    expect(await picturesReadAfter(1.1 * DAY_MS, lost)).toBe(8 + 10)
+    expect(await picturesReadAfter(DAY_MS / 2)).toBe(0)
+    expect([await picturesReadAfter(0.6 * DAY_MS), await leaks(group)]).toEqual([8 + 10 + 10, 0])
+    expect(await picturesReadAfter(2 * DAY_MS)).toBe(0)
   })
 
   it('are looked for again after a restore, and a new group stays empty for that [I14]', async () => {
