@@ -98,7 +98,7 @@ it.each([
     const options = { ...usualOptions, currency, currencyDecimals }
     const file = await read(fileOf(options), options)
     expect([file.layout, file.problems, file.notes]).toEqual(['Agora', [], []])
-    expect(file.items.map(({ line: _, ...item }) => item)).toEqual(items)
+    expect(file.items.map(({ line: _, fingerprint: __, ...item }) => item)).toEqual(items)
   },
 )
 

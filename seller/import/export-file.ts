@@ -5,7 +5,7 @@ import { OPTIONS_MAX } from '../../common/listings.ts'
 import { formatAmount } from '../../common/money.ts'
 import type { CatalogueItem, ReadOptions } from './read/catalogue.ts'
 
-export type ExportedItem = Omit<CatalogueItem, 'line'>
+export type ExportedItem = Omit<CatalogueItem, 'line' | 'fingerprint'>
 type ExportOptions = Pick<ReadOptions, 'currency' | 'currencyDecimals' | 'categoryNames'>
 type Cell = (item: ExportedItem, options: ExportOptions) => string
 

@@ -11,12 +11,12 @@ import type { Answers } from './gaps.ts'
 import { derivedHandle, folded, lacksIdentity, type Matches } from './match.ts'
 import { planOffer } from './offer.ts'
 import { awaitedBy } from './stock.ts'
-import type { FileOptions, NewItem, Plan, PlannedEdit } from './types.ts'
+import type { NewItem, Plan, PlannedEdit, PlanOptions } from './types.ts'
 
 type Context = Matches & {
   readonly lineOf: ReadonlyMap<OwnItem, Line>
   readonly answers: Answers
-  readonly options: FileOptions & { readonly defaultCategory: number }
+  readonly options: PlanOptions & { readonly defaultCategory: number }
   /** Those of the seller and of the file, and those that were derived so far. */
   readonly handles: Set<string | undefined>
   /** The seller's items that no line means, by the folded name of their listing. */
@@ -179,8 +179,8 @@ function requestOf(line: Line, { options: market, handles, answers }: Context): 
     ...(handle && { handle }),
     ...(options.length > 0 && { options }),
     ...((line.isDraft || doubts) && { isDraft: true }),
-    countId: market.file,
-    imported: { file: market.file, quantities: [quantity], doubts: awaited },
+    countId: line.fingerprint,
+    imported: { file: line.fingerprint, quantities: [quantity], doubts: awaited },
   }
 }
 

@@ -104,7 +104,7 @@ describe('a draft', () => {
     const count = expect.not.objectContaining({ change: expect.anything() })
     const untold = await plan(twoPrices, drafts, answer)
     expect([untold.changes, untold.outcome.cleared]).toEqual([
-      [{ id: '3-1', price: usd(1_500), count }],
+      [{ id: '3-1', price: usd(1_500) }],
       1,
     ])
     expect((await plan(twoPrices, drafts, { ...answer, publish: true })).changes).toEqual([

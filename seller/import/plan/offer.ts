@@ -5,13 +5,13 @@ import { excerpt } from '../read/report.ts'
 import { type Change, priceChanges } from './compare.ts'
 import { isInDoubt, planDoubts } from './doubts.ts'
 import { awaitedBy, countOf, readMark, recountOf } from './stock.ts'
-import type { FileOptions, Plan, PlanOptions, Remark } from './types.ts'
+import type { Plan, PlanOptions, Remark } from './types.ts'
 
 /** A line of a catalogue, or of a list without names. */
 type Offer = Update & Pick<Line, 'exported' | 'isDraft' | 'isUncounted'>
 
 /** Adds the differences and remarks to `plan`. Returns what an update sends, which may be nothing. */
-export function planOffer(read: Offer, item: OwnItem, options: FileOptions, plan: Plan): ItemEdit {
+export function planOffer(read: Offer, item: OwnItem, options: PlanOptions, plan: Plan): ItemEdit {
   const { id, name } = item
   const offer = planDoubts(read, { name, item }, options, plan)
   const { line } = offer
@@ -37,7 +37,7 @@ export function planOffer(read: Offer, item: OwnItem, options: FileOptions, plan
 
   const status = statusOf(offer, item, options)
   // Publishing ends the item's doubts, and Undo brings them back with the earlier count.
-  if (status === 'publish' && awaitedBy(item).length > 0) count ??= countOf(item, options.file)
+  if (status === 'publish' && awaitedBy(item).length > 0) count ??= countOf(item, read.fingerprint)
   if (status === 'publish' || status === 'take off sale') changes.push(statusChanges[status])
   if (status === 'cleared') plan.clearedIds.push(id)
   if (status === 'outdated') remark('decide', outdatedStatus)

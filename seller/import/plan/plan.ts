@@ -10,7 +10,6 @@ import { Answers, noGaps } from './gaps.ts'
 import { planListing } from './listing.ts'
 import { folded } from './match.ts'
 import { matchFile } from './spoilt-codes.ts'
-import { fingerprintOf } from './stock.ts'
 import type { Plan, PlanOptions } from './types.ts'
 import { planUpdates } from './updates.ts'
 
@@ -36,11 +35,7 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
     ...matches,
     lineOf,
     answers,
-    options: {
-      ...options,
-      file: fingerprintOf(read),
-      defaultCategory: options.defaultCategory ?? DEFAULT_CATEGORY,
-    },
+    options: { ...options, defaultCategory: options.defaultCategory ?? DEFAULT_CATEGORY },
     handles: new Set([...matches.listings.keys(), ...file.items.map(({ handle }) => handle)]),
     otherIds: new Map(
       own.filter((item) => !lineOf.has(item)).map((item) => [folded(listingNameOf(item)), item.id]),

@@ -4,32 +4,10 @@
  * had before may be either: a refill to the same number, or the old list with a typo fixed. Then the
  * seller is asked. Until she answers that, or whether open orders are included, the lower count applies.
  */
-import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
 import { IMPORTED_QUANTITIES_MAX, type Imported } from '../../../common/listings.ts'
 import type { BatchEdit, CatalogueItem as OwnItem } from '../../api.ts'
-import type { Catalogue, Doubt, CatalogueItem as Line } from '../read/catalogue.ts'
-import type { FileOptions, NeededUnits, Repeat } from './types.ts'
-
-const fingerprints = new WeakMap<Catalogue, string>()
-
-/** Of what a file says, so it stays the same in another format or encoding. */
-export function fingerprintOf(file: Catalogue): string {
-  const known = fingerprints.get(file)
-  if (known !== undefined) return known
-  const [hash, encoder] = [sha256.create(), new TextEncoder()]
-  const add = (value: unknown) => hash.update(encoder.encode(JSON.stringify(value)))
-  // A column with the date of the count may be all that is new.
-  add(file.columns.flatMap(({ field, samples }) => (field ? [] : samples)))
-  for (const { line: _, doubts: __, ...values } of file.updates) add(values)
-  for (const [at, { line: _, doubts: __, details, ...values }] of file.items.entries()) {
-    // Each variant has the long texts of its listing.
-    add([values, values.handle && values.handle === file.items[at - 1]?.handle ? {} : details])
-  }
-  const fingerprint = bytesToHex(hash.digest()).slice(0, 16)
-  fingerprints.set(file, fingerprint)
-  return fingerprint
-}
+import type { Doubt, CatalogueItem as Line } from '../read/catalogue.ts'
+import type { NeededUnits, PlanOptions, Repeat } from './types.ts'
 
 /** What an export writes into the column `exported`: the item as it was then. */
 export function markOf(item: OwnItem): string {
@@ -75,14 +53,15 @@ export type Recount = {
 }
 
 export function recountOf(
-  { quantity, exported, isUncounted }: Pick<Line, 'quantity' | 'exported' | 'isUncounted'>,
+  line: Pick<Line, 'quantity' | 'exported' | 'isUncounted' | 'fingerprint'>,
   item: OwnItem,
-  options: FileOptions,
+  options: PlanOptions,
 ): Recount {
+  const { quantity, exported, isUncounted, fingerprint: file } = line
   const read = readMark(exported, item)
   const mark = typeof read === 'object' ? read : undefined
   if (quantity === undefined || quantity === mark?.quantity || (isUncounted && !quantity)) return {}
-  const { file, subtractsOpenUnits: subtracts } = options
+  const subtracts = options.subtractsOpenUnits
   const [known, stock] = [item.imported, item.warehouse - item.owed]
   const latest = quantity === known?.quantities.at(-1) ? known : undefined
   const open = options.openUnits?.get(item.id) ?? 0

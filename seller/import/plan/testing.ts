@@ -46,11 +46,11 @@ export const apron = (serial: number, size: string, fields: Partial<OwnItem> = {
   })
 
 export async function plan(
-  text: string,
+  text: string | Uint8Array,
   items: OwnItem[] = [],
   options: Partial<PlanOptions & ReadOptions> = {},
 ) {
-  const file = await readCatalogue(new File([text], 'a.csv'), {
+  const file = await readCatalogue(new File([Buffer.from(text)], 'a.csv'), {
     ...market,
     limits: itemLimits,
     ...options,

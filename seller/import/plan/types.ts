@@ -26,9 +26,6 @@ export type PlanOptions = Market & {
   readonly countsAgain?: boolean | undefined
 }
 
-/** `file`: its fingerprint. */
-export type FileOptions = PlanOptions & { readonly file: string }
-
 /** A quantity of the file. `isOpen`: the stock may be too low until the seller answers. */
 type Counted = Pick<Difference, 'line' | 'id' | 'name'> & {
   readonly inFile: number

@@ -5,13 +5,13 @@ import type { CatalogueItem as OwnItem } from '../../api.ts'
 import type { Update } from '../read/catalogue.ts'
 import { excerpt } from '../read/report.ts'
 import { planOffer } from './offer.ts'
-import type { FileOptions, Plan } from './types.ts'
+import type { Plan, PlanOptions } from './types.ts'
 
 /** Adds to `plan`. */
 export function planUpdates(
   updates: readonly Update[],
   own: readonly OwnItem[],
-  options: FileOptions,
+  options: PlanOptions,
   plan: Plan,
 ): void {
   if (updates.length === 0) return

@@ -115,6 +115,8 @@ export type Question = {
 /** A field that the file does not give is undefined. In Agora's own layout, '' and [] mean none. */
 export type CatalogueItem = {
   readonly line: number
+  /** Of the cells of its sheet. Neither the file's format nor an answer changes it. */
+  readonly fingerprint: string
   /** Of the listing, without the options. */
   readonly name: string
   readonly options: readonly Option[]
@@ -149,7 +151,7 @@ export type CatalogueItem = {
 /** A row of a list without names. It has an SKU, a barcode, an id, or a handle with its options. */
 export type Update = Pick<
   CatalogueItem,
-  'line' | 'sku' | 'id' | 'handle' | 'quantity' | 'doubts'
+  'line' | 'fingerprint' | 'sku' | 'id' | 'handle' | 'quantity' | 'doubts'
 > & {
   readonly options?: readonly Option[] | undefined
   readonly barcode?: string | undefined

@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { type Column, MissingColumns, type ReadOptions } from './catalogue.ts'
 import { doubted, lines, notes, offers, problems, read, workbook } from './testing.ts'
 
+const fingerprint = expect.any(String)
+
 type Content = Parameters<typeof read>[0]
 type Answers = NonNullable<ReadOptions['map']>
 
@@ -57,7 +59,7 @@ describe.each(Object.entries(languages))('headers in %s', (_, names) => {
   ] as [Answers, object][])('give a list of updates with %o', async (answer, update) => {
     const content = formats.CSV([...titles, names, ...rows])
     const file = await read(content, { map: { [name]: 'sku', ...answer } })
-    expect(file.updates[1]).toMatchObject({ line: 5, sku: 'Muki', ...update })
+    expect(file.updates[1]).toMatchObject({ line: 5, fingerprint, sku: 'Muki', ...update })
     expect(notes(file, 'ignored column')).toHaveLength(4)
   })
 })
@@ -97,7 +99,10 @@ describe('the columns of a refusal', () => {
 describe('a list with a column of text', () => {
   it.each(['Remark', 'Description', 'Category'])('updates prices beside %s', async (column) => {
     const file = await read(lines(`SKU,Price,${column}`, 'V-1,8.40,until June'))
-    expect([file.items, file.updates]).toEqual([[], [{ line: 2, sku: 'V-1', price: 840 }]])
+    expect([file.items, file.updates]).toEqual([
+      [],
+      [{ line: 2, fingerprint, sku: 'V-1', price: 840 }],
+    ])
     expect(notes(file, 'ignored column')).toEqual([column])
   })
 
@@ -115,7 +120,7 @@ it('a count of stock with costs is a list once its names are ignored', async () 
   const text = lines('SKU,Item,Qty,Cost', 'V-1,Dish,4,2.10')
   expect((await refusalOf(text)).missing).toEqual(['price'])
   const { updates } = await read(text, { map: { Item: null } })
-  expect(updates).toEqual([{ line: 2, sku: 'V-1', quantity: 4 }])
+  expect(updates).toEqual([{ line: 2, fingerprint, sku: 'V-1', quantity: 4 }])
 })
 
 it('leaves out rows with nothing in a column that is read, but no others', async () => {

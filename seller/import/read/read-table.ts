@@ -1,4 +1,6 @@
 /** Finds the header of a sheet, and reads the rows below it that can be items. */
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
 import { type ReadOptions, ROWS_MAX, UnreadableFile } from './catalogue.ts'
 import { findHeader } from './find-header.ts'
 import type { Sheet, SheetRow } from './formats/sheet.ts'
@@ -35,15 +37,28 @@ export async function readTable(
     return { table, samples: new Samples(below, sheet) }
   }
   let found: Found | undefined
+  const hash = sha256.create()
   for await (const rows of sheet.rows) {
     for (const row of rows) {
+      hash.update(bytesOf(row))
       if (found !== undefined) {
         found.samples.take(row)
         addRow(found.table, row, sheet.delimiter, report)
       } else if (firstRows.push(row) > TITLE_ROWS_MAX) found = readFirstRows()
     }
   }
-  return found ?? readFirstRows()
+  found ??= readFirstRows()
+  found.table.fingerprint = bytesToHex(hash.digest()).slice(0, 16)
+  return found
+}
+
+const encoder = new TextEncoder()
+
+/** The same after a spreadsheet has padded the row with empty cells, or made `4,5` of `4.50`. */
+function bytesOf({ cells }: SheetRow): Uint8Array {
+  const plain = (cell: string) => (/^\d+[.,]\d\d?$/.test(cell) ? +cell.replace(',', '.') : cell)
+  const texts = cells.map((cell) => String(plain(cell.trim())))
+  return encoder.encode(JSON.stringify(texts.slice(0, texts.findLastIndex(Boolean) + 1)))
 }
 
 function begin(header: Header, above: readonly SheetRow[], report: Report): Table {

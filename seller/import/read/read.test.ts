@@ -141,6 +141,7 @@ describe('what a file does not give', () => {
     )
     expect(file.items[1]).toEqual({
       line: 3,
+      fingerprint: expect.any(String),
       name: 'Jar',
       ownCategory: 'Toys',
       options: [],

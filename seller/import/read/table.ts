@@ -36,6 +36,8 @@ export class Table {
   /** If the file states one for all of its prices. */
   readonly currency: string | undefined
   rows: Row[] = []
+  /** Of the whole sheet, once it is read. */
+  fingerprint = ''
   readonly #slots = new Map<Field, Slot[]>()
   readonly #doubts = new Map<Row, Doubt[]>()
 

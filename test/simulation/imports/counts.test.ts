@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { withEditsSince } from '../../../seller/import/open-units.ts'
 import { exported, plan } from '../../../seller/import/plan/testing.ts'
+import { workbook } from '../../../seller/import/read/testing.ts'
 import { hasOpenDoubts } from '../../../seller/import/run.ts'
 import { type Answers, listOf, Shop } from './shop.ts'
 
@@ -147,5 +148,44 @@ describe('during the preview', () => {
     const { own } = withEditsSince(seen, { own: shop.catalogue() })
     await shop.editItems((await plan(listOf(15), [...own])).changes)
     expect(shop.forSale).toBe(left)
+  })
+})
+
+describe('what makes another file [I23]', () => {
+  const fresh = { isNewCount: true }
+
+  it.each([
+    ['Selling Price', 'price', 7],
+    ['Shelf', null, 7],
+    ['Shelf', 'quantity', 20],
+  ] as const)('the answer that %s is %s leaves %i units', async (column, field, left) => {
+    const shop = await Shop.with(4)
+    const text = 'SKU,Name,Retail Price,Selling Price,Stock,Shelf\nJAM,Jam,5,4.5,10,20'
+    await shop.import(text, fresh)
+    await ship(shop, 3)
+    await shop.import(text, { ...fresh, map: { [column]: field } })
+    expect(shop.forSale).toBe(left)
+  })
+
+  it('a sheet is the same alone, among others, and as text', async () => {
+    const shop = await Shop.with(4)
+    const head = ['sku', 'quantity']
+    const book = workbook({ Pots: [head, ['POT', 5]], Jams: [head, ['JAM', 10]] })
+    await shop.import(book, { ...fresh, sheets: ['Jams'] })
+    await ship(shop, 3)
+    await shop.import(book, { ...fresh, sheets: 'all' })
+    await shop.import('sku,quantity,\nJAM,10,', fresh)
+    expect(shop.forSale).toBe(7)
+  })
+
+  it.each([
+    ['a title', (day: number) => `Stock count of ${day} January\n${weekly('4.00')}`],
+    ['an ignored cell', (day: number) => `sku,quantity,day\nA,1,a\nB,1,b\nC,1,c\nJAM,11,${day}`],
+  ])('a new date in %s makes one', async (_, listOn) => {
+    const shop = await Shop.with(4)
+    await shop.import(listOn(3), fresh)
+    await ship(shop, 11)
+    await shop.import(listOn(10), fresh)
+    expect(shop.forSale).toBe(11)
   })
 })

@@ -23,6 +23,7 @@ import { batchEdit } from '../../../seller/api/item-requests.ts'
 import type { BatchEdit, CatalogueItem as OwnItem } from '../../../seller/api.ts'
 import { plan } from '../../../seller/import/plan/testing.ts'
 import type { PlanOptions } from '../../../seller/import/plan/types.ts'
+import type { ReadOptions } from '../../../seller/import/read/catalogue.ts'
 import { type Reversal, reversalsOf, type Undone, undoEdits } from '../../../seller/import/undo.ts'
 import { catalogueBody } from '../../../seller/server/items/catalogue.ts'
 import { editMessage } from '../../../seller/server/items/messages.ts'
@@ -32,7 +33,8 @@ const item = { category: 3, serial: 1 }
 const editRules = batchEdit({ currency, itemLimits })
 
 export type Preview = Awaited<ReturnType<typeof plan>> & { readonly own: OwnItem[] }
-export type Answers = Pick<PlanOptions, 'subtractsOpenUnits' | 'isNewCount' | 'countsAgain'>
+export type Answers = Pick<PlanOptions, 'subtractsOpenUnits' | 'isNewCount' | 'countsAgain'> &
+  Pick<ReadOptions, 'map' | 'sheets'>
 type Sending = { readonly continues?: boolean; readonly arrives?: boolean }
 
 /** Lists with another `week` are other files. */
@@ -152,7 +154,7 @@ export class Shop {
     )
   }
 
-  async preview(text: string, answers: Answers = {}): Promise<Preview> {
+  async preview(text: string | Uint8Array, answers: Answers = {}): Promise<Preview> {
     const own = this.catalogue()
     const lines = this.tables.all(sellerOrders).flatMap((order) => order.lines)
     const open = new Map([['3-1', lines.reduce((sum, line) => sum + openUnits(line), 0)]])
@@ -166,7 +168,7 @@ export class Shop {
     if (arrives && preview.changes.length > 0) await this.editItems(preview.changes)
   }
 
-  async import(text: string, answers: Answers = {}): Promise<Preview> {
+  async import(text: string | Uint8Array, answers: Answers = {}): Promise<Preview> {
     const preview = await this.preview(text, answers)
     await this.send(preview)
     return preview

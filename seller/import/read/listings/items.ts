@@ -88,6 +88,7 @@ function itemsOfProduct(product: Product, context: Context): CatalogueItem[] {
     }
     const item = identities.admit({
       line: row.line,
+      fingerprint: table.fingerprint,
       name,
       options: options[at] ?? [],
       handle,

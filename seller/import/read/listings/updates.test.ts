@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import { lines, problems, read } from '../testing.ts'
 
+const fingerprint = expect.any(String)
+
 it.each([
   ['SKU,Stock', 'B-1,0', { sku: 'B-1', quantity: 0 }],
   ['EAN;Preis', '0123;7,50', { barcode: '0123', price: 750 }],
@@ -14,7 +16,7 @@ it.each([
   ],
 ])('a list of %s updates just that', async (header, row, update) => {
   const file = await read(lines('Count of May', header, row))
-  expect([file.items, file.updates]).toEqual([[], [{ line: 3, ...update }]])
+  expect([file.items, file.updates]).toEqual([[], [{ line: 3, fingerprint, ...update }]])
   expect(file.notes.filter(({ kind }) => kind === 'default')).toEqual([])
 })
 
@@ -22,8 +24,8 @@ it('reads all rows of a long list, and an empty cell changes nothing', async () 
   const rows = Array.from({ length: 50 }, (_, at) => `S${at},,${at}`)
   const file = await read(lines('sku,price,quantity', ...rows, 'A,2,', 'B,,', ',1,1', 'C,0,1'))
   expect(file.updates.slice(49)).toEqual([
-    { line: 51, sku: 'S49', quantity: 49 },
-    { line: 52, sku: 'A', price: 200 },
+    { line: 51, fingerprint, sku: 'S49', quantity: 49 },
+    { line: 52, fingerprint, sku: 'A', price: 200 },
   ])
   expect(problems(file)).toEqual([
     '54: has no SKU, barcode or id',

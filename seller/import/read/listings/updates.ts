@@ -33,7 +33,8 @@ export function updatesOf(table: Table, options: ReadOptions, report: Report): U
       handle,
       options: namedOptions(table, row, heads.get(handle)?.[0] ?? row),
     }
-    return { line: row.line, sku, barcode, id, name, price, quantity, doubts, ...variant }
+    const place = { line: row.line, fingerprint: table.fingerprint }
+    return { ...place, sku, barcode, id, name, price, quantity, doubts, ...variant }
   }
   const updates = table.rows
     .filter((row) => !isHiddenRow(row, table.cell(row, 'sku'), report))
