@@ -69,14 +69,15 @@ export function recountOf(
   const least = subtracts === false ? quantity : quantity - open
   const most = subtracts ? least : quantity
 
-  // 0.5.0 has stored no fingerprint, and has advised to repeat a file in order to subtract.
-  const isSameFile = latest?.file ? latest.file === file : Boolean(latest?.needed && subtracts)
+  const isSameFile = latest?.file === file
   const isRepeat = isSameFile || mayBeOld(quantity, mark, item)
   const answer = !isRepeat || options.countsAgain || (isSameFile ? false : options.isNewCount)
-  const isTaken = answer ?? most <= stock
+  // 0.5.0 has stored no fingerprint, and has advised to repeat a file in order to subtract.
+  const unsubtracted = subtracts && !latest?.file ? (latest?.needed ?? 0) : 0
+  const isTaken = answer ?? most <= stock - unsubtracted
   const isOpen = answer === undefined && !isTaken
   const isAsLeft = stock === quantity - subtractedBy(latest) && open === (latest?.needed ?? 0)
-  const differs = isSameFile ? !isAsLeft : stock !== most
+  const differs = isSameFile ? !isAsLeft : isOpen || stock !== most
   const repeat = isRepeat && differs ? { isSameFile, isTaken, isOpen } : undefined
   if (isOpen) {
     // The item does not remember the file, so that the question stays.

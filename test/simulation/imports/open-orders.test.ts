@@ -118,7 +118,18 @@ it.each([
     const shop = await Shop.with(40)
     await shop.ship(await shop.sell(needed))
     await shop.editItems([{ id: '3-1', count: { id, units } }])
-    for (const _ of [1, 2]) await shop.import(listOf(units), subtracts)
+    expect(hasOpenDoubts((await shop.import(listOf(units), subtracts)).outcome)).toBe(true)
+    for (const _ of [1, 2]) await shop.import(listOf(units), { ...subtracts, isNewCount: false })
     expect(shop.forSale).toBe(Math.max(0, units - needed))
   },
 )
+
+it('a refill to the count that 0.5.0 has noted with open orders is asked about', async () => {
+  const shop = await Shop.with(40)
+  await shop.editItems([{ id: '3-1', count: { id: '0010', units: 10 } }])
+  await shop.ship(await shop.sell(10))
+  const { outcome, changes } = await shop.import(listOf(10), subtracts)
+  expect([hasOpenDoubts(outcome), changes]).toEqual([true, []])
+  await shop.import(listOf(10), { ...subtracts, isNewCount: true })
+  expect(shop.catalogue()).toMatchObject([{ quantity: 10, owed: 0 }])
+})
