@@ -86,7 +86,8 @@ export function stockQuestionsOf({ repeats, needed }: Outcome): StockQuestion[] 
   }
   const asking = (option: StockQuestion['option'], question: string, all: readonly Counted[]) => {
     const isOpen = all.some((one) => one.isOpen)
-    const text = texts[option] + (isOpen ? '. Until you answer, the lower count applies' : '')
+    const isLower = isOpen && (option !== 'subtractsOpenUnits' || effect === 'are')
+    const text = texts[option] + (isLower ? '. Until you answer, the lower count applies' : '')
     return all.length > 0 ? [{ ...cut(text, all, entryOf), option, question, isOpen }] : []
   }
   return [

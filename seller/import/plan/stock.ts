@@ -2,7 +2,8 @@
  * What the quantity of a line means for an item that the seller has. It is a count of the warehouse.
  * A new file counts, and the same file again does not. Another file with a quantity that the item has
  * had before may be either: a refill to the same number, or the old list with a typo fixed. Then the
- * seller is asked. Until she answers that, or whether open orders are included, the lower count applies.
+ * seller is asked, and until she answers, the lower of the stock and the quantity applies. Units of
+ * open orders are subtracted from a count until she says that it does not include them.
  */
 import { IMPORTED_QUANTITIES_MAX, type Imported } from '../../../common/listings.ts'
 import type { BatchEdit, CatalogueItem as OwnItem } from '../../api.ts'
@@ -80,9 +81,9 @@ export function recountOf(
   const differs = isSameFile ? !isAsLeft : isOpen || stock !== most
   const repeat = isRepeat && differs ? { isSameFile, isTaken, isOpen } : undefined
   if (isOpen) {
-    // The item does not remember the file, so that the question stays.
-    const count = least < stock ? countOf(item, file, known, least - stock) : undefined
-    return { count, needed: neededOf(open, subtracts), repeat }
+    // Nothing is written, so the question stays, and either answer finds the stock as it was.
+    const needed = neededOf(open, subtracts)
+    return { needed: needed && { ...needed, isSubtracted: least >= stock }, repeat }
   }
 
   // Today's open orders say nothing about an old count: some have left, and others are newer.

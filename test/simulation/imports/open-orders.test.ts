@@ -133,3 +133,18 @@ it('a refill to the count that 0.5.0 has noted with open orders is asked about',
   await shop.import(listOf(10), { ...subtracts, isNewCount: true })
   expect(shop.catalogue()).toMatchObject([{ quantity: 10, owed: 0 }])
 })
+
+it.each([
+  [{ isNewCount: false, ...keeps }, 9],
+  [{ isNewCount: true, ...keeps }, 10],
+  [{ isNewCount: true, ...subtracts }, 7],
+])('after a run with both questions open, %j leaves %i units', async (answers, left) => {
+  const shop = await Shop.with(6)
+  await shop.sell(2)
+  await shop.import(listOf(10), keeps)
+  await shop.sell(1)
+  const { outcome } = await shop.import(listOf(10, 2))
+  expect([hasOpenDoubts(outcome), outcome.needed]).toMatchObject([true, [{ isSubtracted: false }]])
+  await shop.import(listOf(10, 2), answers)
+  expect(shop.forSale).toBe(left)
+})
