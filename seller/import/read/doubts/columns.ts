@@ -93,7 +93,11 @@ function chooseQuantity(table: Table): void {
   if (first !== undefined && filled.length > 0) {
     const differs = (other: Place, row: Row): boolean =>
       !(isSure && cellAt(row, first) !== '') && differsFrom(first)(other, row)
-    askAmong(table, 'quantity', [first, ...counts.filter((one) => one !== first)], differs)
+    const others = counts.filter((one) => one !== first)
+    const isAsked = askAmong(table, 'quantity', [first, ...others], differs)
+    // `Quantity (sold)` and `Stock (EUR)`, but not Shopify's `Available (not editable)`.
+    const hasRemark = (first.hasRemark || first.currency) && !table.layout.isInventory
+    if (!isAsked && hasRemark && counts.includes(first)) ask(table, 'quantity', [first], table.rows)
     return
   }
   const unread = table.unread.filter((one) => mayBeCounts(one, table.firstValuesOf(one)))
