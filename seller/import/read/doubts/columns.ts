@@ -74,10 +74,15 @@ function choosePrice(table: Table): void {
     other.loose === 'saleprice' || other.hasRemark || table.unread.includes(other)
       ? isHigher(other, row)
       : differsFrom(first)(other, row)
-  const amounts = table.unread.filter(
+  const varies = (one: Place) => new Set(table.rows.map((row) => cellAt(row, one))).size > 1
+  const amounts = table.unread
     // A supplier's list has the cost as its unit price, so beside that any number may be the price.
-    (one) => first.loose === 'unitprice' || looksLikeMoney(one.name, table.firstValuesOf(one)),
-  )
+    .filter(
+      (one) => first.loose === 'unitprice' || looksLikeMoney(one.name, table.firstValuesOf(one)),
+    )
+    // One number beside different prices is a rate or a fee.
+    .filter((one) => looksLikeMoney(one.name, []) || varies(one) || !varies(first))
+    .filter(({ exact }) => !/^(weight|length|width|height|depth|vat|tax)$/.test(exact))
   const rivals = [...others, ...amounts].filter(({ name }) => !isMeasure(name))
   const isAsked = askAmong(table, 'price', [first, ...rivals], differs)
   if (!isAsked && first.hasRemark) ask(table, 'price', [first, ...others], table.rows)

@@ -52,6 +52,17 @@ describe('the price', () => {
     expect((await read(lines(head, 'A,5,5,', 'B,5,6,draft'))).questions).toEqual([])
   })
 
+  it.each([
+    ['VAT', '19.00', '7.00', ''],
+    ['Weight', '350.00', '420.50', ''],
+    ['Moms', '25.00', '25.00', ''],
+    ['Hinta', '25.00', '30.00', 'price'],
+    ['Web price', '25.00', '25.00', 'price'],
+  ])('beside %s with %s and %s has the doubts "%s"', async (column, one, other, doubts) => {
+    const text = lines(`Name,Price,Stock,${column}`, `Mug,12.00,3,${one}`, `Jug,15.00,4,${other}`)
+    expect(doubted(await read(text))).toEqual([doubts, doubts])
+  })
+
   it('is never a cost', async () => {
     await expect(priced('Price (cost),Notes', '2,5')).rejects.toMatchObject({ missing: ['price'] })
     await expect(priced('Price,Cost price', ',2')).rejects.toMatchObject({ missing: ['price'] })
