@@ -68,7 +68,7 @@ export type ReadOptions = Currency & {
   readonly map?: Readonly<Record<string, MappableField | null>> | undefined
   /** Decides `1.299` and `1,299` where the rest of the column does not. */
   readonly decimalMark?: DecimalMark | undefined
-  /** Of a workbook, by name. `all` leaves out those that are hidden or have no numbers. */
+  /** Of a workbook, by name. `all` leaves out those that are hidden or have no items. */
   readonly sheets?: readonly string[] | 'all' | undefined
 }
 

@@ -58,3 +58,13 @@ it.each([
   expect(offers(file)).toEqual([['Jar', 300, undefined]])
   expect(file.problems.map(({ line }) => line)).toEqual([2, 1002])
 })
+
+it('reads a sheet whose stock is only in words', async () => {
+  const Gone = [
+    ['sku', 'quantity'],
+    ['P', 'sold out'],
+  ]
+  const bytes = workbook({ Pots: sheets.Pots, Gone })
+  await expect(read(bytes)).rejects.toMatchObject({ sheets: ['Pots', 'Gone'] })
+  expect((await read(bytes, { sheets: 'all' })).updates).toMatchObject([{ sku: 'P', quantity: 0 }])
+})

@@ -14,15 +14,17 @@ import type { Sheet, SheetRow } from './formats/sheet.ts'
 import { isSameName } from './layouts/headings.ts'
 import { excerpt, type Report } from './report.ts'
 import { isNumber } from './values/numbers.ts'
+import { isInStock } from './values/words.ts'
 
 export type SheetContent = Omit<Catalogue, 'problems' | 'notes'>
 
 /** A text file is one sheet. Its rows arrive only once, so it has none here. */
 const rowsOf = ({ rows }: Sheet): SheetRow[] => (Symbol.iterator in rows ? [...rows].flat() : [])
 
-/** Whatever its columns are called, an item has a number beside another cell. */
+/** Whatever its columns are called, an item has a number or `sold out` beside another cell. */
 const mayBeItem = ({ cells }: SheetRow): boolean =>
-  cells.filter(Boolean).length > 1 && cells.some(isNumber)
+  cells.filter(Boolean).length > 1 &&
+  cells.some((cell) => isNumber(cell) || isInStock(cell.trim()) !== undefined)
 
 const namesOf = (all: readonly Sheet[]): string =>
   all.map(({ name = '' }) => `"${excerpt(name)}"`).join(', ')
