@@ -47,15 +47,35 @@ describe('rows of one name', () => {
       const rows = [`Cell,${first},95,2,${one}`, `Cell,${second},140,3,${other}`, 'Case,C,12,9,']
       const file = await read(lines(`name,sku,price,quantity,${column}`, ...rows))
       expect([file.questions, file.items.flatMap(({ options }) => options)]).toEqual([[], []])
-      expect(problems(file)).toEqual(
-        first
-          ? []
-          : [2, 3].map(
-              (line) => `${line}: has the name of another row. Give each its own name or SKU`,
-            ),
-      )
+      const refusal = (line: number) => expect.stringMatching(`^${line}: has the name of another`)
+      expect(problems(file)).toEqual(first ? [] : [2, 3].map(refusal))
+      expect(problems(file).join()).not.toContain(column)
     }
   })
+
+  it.each([
+    ['Schuhgr', '2,38', '3,39'],
+    ['Waist', '1,30', '1,32'],
+  ])('that differ in the numbers of %s are all refused, with a way out', async (column, ...two) => {
+    const text = lines(`Name,Price,Stock,${column}`, ...two.map((cells) => `Clog,50,${cells}`))
+    const file = await read(text)
+    const advice = expect.stringMatching(/the column that tells them apart .* if buyers may see it/)
+    expect([file.items, file.questions, problems(file)]).toEqual([[], [], [advice, advice]])
+    const listed = await read(text, { map: { [column]: 'option' } })
+    expect([listed.items.map(({ options }) => options.length), problems(listed)]).toEqual([
+      [1, 1],
+      [],
+    ])
+  })
+
+  it.each(['Preço compra', 'Paid'])(
+    'get no word of an option for amounts in %s',
+    async (column) => {
+      const file = await read(lines(`Name,Price,${column}`, 'Cell,95,18.40', 'Cell,95,61.15'))
+      const message = 'has the name of another row. Give each its own name or SKU'
+      expect(problems(file)).toEqual([`2: ${message}`, `3: ${message}`])
+    },
+  )
 
   it.each([
     ['Condition,Bin', 'new,A', 'used,B'],

@@ -47,19 +47,28 @@ export function askAboutNamesakes(table: Table, report: Report): void {
     table.ask(best.rows, 'price', { field: 'option', message, columns, ignorable: columns })
   }
   // Without an SKU, the next file could not tell which of them is which item.
-  const unclear = groups.flatMap((alike) => {
+  const refused = new Set<Row>()
+  for (const alike of groups) {
     const bare = alike.filter((row) => table.cell(row, 'sku') === '')
-    const offers = new Set(
-      bare.map((row) => `${table.cell(row, 'price')} ${table.cell(row, 'quantity')}`),
-    )
-    return offers.size > 1 || rows.has(alike[0]) ? bare : []
-  })
-  const refused = new Set(unclear)
-  for (const { line } of refused) {
-    report.refuse(line, 'has the name of another row. Give each its own name or SKU')
+    const varies = (place: Place) => new Set(bare.map((row) => cellAt(row, place))).size > 1
+    const offer = [...table.slots('price'), ...table.slots('quantity')]
+    if (!rows.has(alike[0]) && ![...offer, ...table.unread].some(varies)) continue
+    const isMoney = (one: Place) =>
+      looksLikeMoney(
+        one.name,
+        bare.map((row) => cellAt(row, one)),
+      )
+    const advice = table.unread.some((one) => varies(one) && !isMoney(one)) ? orOption : ''
+    for (const row of bare) {
+      refused.add(row)
+      report.refuse(row.line, `has the name of another row. Give each its own name or SKU${advice}`)
+    }
   }
   table.rows = table.rows.filter((row) => !refused.has(row))
 }
+
+/** It names no column, because only she knows whether `30` is a size or what she has paid. */
+const orOption = '. Or choose the column that tells them apart as an option, if buyers may see it'
 
 /** Rows that differ in another field are no namesakes. A draft may be the old row of an item. */
 const offerFields = /price|quantity|availability|sold|counted|sku|barcode|taxRate|content/
