@@ -149,11 +149,15 @@ export async function askAtTerminal(
     if (findings.length > 0 && (await ask(findings, wordings[question]))) confirmed.push(question)
   }
   const answers = { ...given, confirmed }
-  for (const one of ofStock) answers[one.option] = await ask([one], one.question)
+  for (const one of ofStock) {
+    // Enter never raises the stock. A question that is not open has only lower counts.
+    const isYesLower = one.option === 'subtractsOpenUnits' || !one.isOpen
+    answers[one.option] = await ask([one], one.question, isYesLower)
+  }
   return answers
 }
 
-async function ask(findings: readonly Finding[], message: string): Promise<boolean> {
+async function ask(findings: readonly Finding[], message: string, usual = false): Promise<boolean> {
   for (const finding of findings) sayFinding(finding, '')
-  return await confirm(message)
+  return await confirm(message, usual)
 }
