@@ -48,8 +48,8 @@ const keyOf = ({ sku, handle }: Pick<ItemRequest, 'sku' | 'handle'>): string =>
 /** It outlasts a reload, so it can be undone the next day, too. */
 export const lastImport = keptForSeller<Import>('import')
 
-/** `newestSerial`: of the seller's items when the import began. */
-type Unfinished = { readonly file: string; readonly newestSerial: number }
+/** `newestSerial`: of the seller's items when the import began. `digest`: as in its record. */
+type Unfinished = Pick<Import, 'digest'> & { readonly file: string; readonly newestSerial: number }
 export const unfinished = keptForSeller<Unfinished>('open import')
 /** Where 0.2.0 has kept it, for all sellers. */
 const formerUnfinished = stored<Unfinished>('open import')
@@ -125,17 +125,19 @@ function undoRecorder({ file, own, plan }: Prepared, digest: string) {
   const newestSerial = goesOn ? begun.newestSerial : serialOf(own.at(-1)?.id ?? '')
   const before = last.read()
   const isRecount = plan.repeats.some(({ isSameFile, isTaken }) => isSameFile && isTaken)
-  const joined = goesOn || (before?.digest === digest && !isRecount) ? before : undefined
+  const isBegun = goesOn && before?.digest === begun.digest
+  const joined = isBegun || (before?.digest === digest && !isRecount) ? before : undefined
   const follows = joined ? joined.follows : before?.fileName
   const reversals = reversalsOf(plan, own, joined?.reversals)
-  open.write({ file: name, newestSerial })
+  open.write({ file: name, newestSerial, digest })
   const added = new Set(joined?.ids)
   return (ids: readonly string[], sending?: readonly ItemRequest[]): void => {
     for (const id of ids) if (serialOf(id) > newestSerial) added.add(id)
     const hasChanged = added.size > 0 || reversals.length > 0
     const unanswered = sending && { keys: sending.map(keyOf), newestSerial }
     const record = { fileName: file.name, ids: [...added], reversals, unanswered, digest, follows }
-    last.write(hasChanged ? record : undefined)
+    // An import that changes nothing leaves the earlier one to be undone.
+    last.write(hasChanged ? record : sending ? undefined : before)
   }
 }
 
