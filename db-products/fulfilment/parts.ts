@@ -28,7 +28,7 @@ import { cancelUnits } from '../trades/trades.ts'
 import { noteCancellation, notePartMoved, notePickupChanged, putOrder } from './changes.ts'
 import { notePickupMoved } from './pickups.ts'
 import { type Part, partsOf, withinLimit } from './routing.ts'
-import { writeOff } from './write-off.ts'
+import { lowerOwed, writeOff } from './write-off.ts'
 
 /** With an `orderId`, all sales are of that order. */
 type Sold = {
@@ -122,7 +122,7 @@ export async function cancel(
   isRestocked = true,
 ) {
   if (isRestocked) await putBackOnSale(order.lines, tables)
-  else await writeOff(order, tables)
+  else await lowerOwed(await writeOff(order, tables), tables)
   if (order.order_id !== null) {
     const lines = unitsBy(order.lines, ({ quantity }) => quantity)
     const said =

@@ -45,7 +45,7 @@ export async function endUncollected(
     const fate = isRestocked ? 'restock' : 'write off'
     await freeUnits(
       placed,
-      { units, why: 'seller', fate, isDelivered, ...(from && { from }) },
+      { units, why: 'seller', fate, isDelivered, isSpoiled: !isRestocked, ...(from && { from }) },
       tables,
     )
     order = isDelivered

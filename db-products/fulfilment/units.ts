@@ -17,7 +17,7 @@ import {
   unitsOf,
 } from '../stores/orders.ts'
 import { type Setback, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
-import { writeOff } from './write-off.ts'
+import { lowerOwed, writeOff } from './write-off.ts'
 
 /** The seller can send its own units, and those that no store has accepted if it has them, too. */
 export async function sendable(placed: Placed, tables: TableSession): Promise<Units[]> {
@@ -55,28 +55,32 @@ type Freed = {
   readonly from?: StoreOrderRow
   /** They are written off, but their order counts them as shipped (uncollected.ts). */
   readonly isDelivered?: boolean
+  /** They have spoiled while they waited, so they are not those that a count has missed. */
+  readonly isSpoiled?: boolean
 }
 
 /** These open units are not delivered any more. Ask writeOffProblem() before you write them off. */
 export async function freeUnits(
   placed: Placed,
-  { units, why, fate, from, isDelivered }: Freed,
+  { units, why, fate, from, isDelivered, isSpoiled }: Freed,
   tables: TableSession,
 ): Promise<void> {
   const ending = isDelivered
     ? ({ state: 'delivered', setback: null } as const)
     : ({ state: 'cancelled', setback: why } as const)
   const restocked: Units[] = []
+  const missing: Units[] = []
   for (const part of await endInParts(placed, { units, from }, ending, tables)) {
     if (fate === 'restock' || (fate === 'restock in stores' && part.state !== 'warehouse')) {
       await putBackOnSale(part.lines, tables)
       restocked.push(...part.lines)
-    } else await writeOff(part, tables)
+    } else missing.push(...(await writeOff(part, tables)))
   }
   await settleOwed(restocked, tables)
+  const loose = from ? [] : atMost(units, looseOf(placed))
+  if (fate === 'write off' && !isSpoiled) await lowerOwed([...missing, ...loose], tables)
   if (fate !== 'restock') return
   const stillOpen = minus(openOf(placed.order), units)
-  const loose = from ? [] : atMost(units, looseOf(placed))
   for (const { serial, sale } of placed.order.lines) {
     if (sale === null) continue
     const counts = { units: countOf(serial, loose), stillOpen: countOf(serial, stillOpen) }

@@ -2,7 +2,7 @@
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { addToItem, warehouseOf } from '../items/stock.ts'
-import { itemAt, type Units } from '../items/tables.ts'
+import { itemAt, items, type Units } from '../items/tables.ts'
 import { atMost, minus, plus } from '../items/units.ts'
 import { looseOf, type Placed, unitsIn } from '../orders/parts.ts'
 import { writeOffsSinceVersion } from '../orders/tables.ts'
@@ -38,15 +38,37 @@ export async function waitingProblem(
   return 'These units are spread over too many stores. Cancel fewer items at once.'
 }
 
-/** `part`: as it was before its lines were taken back. They now count as waiting. */
+/**
+ * `part`: as it was before its lines were taken back. They now count as waiting. Returns the units
+ * that no till had reported missing before.
+ */
 export async function writeOff(
   { lines, state, store_id }: Pick<StoreOrderRow, 'lines' | 'state' | 'store_id'>,
   tables: TableSession,
-): Promise<void> {
+): Promise<readonly Units[]> {
   const isUnplaced = state === 'waiting' && (await isGroupAt(writeOffsSinceVersion, tables))
+  const missing: Units[] = []
   for (const line of lines) {
-    if (isUnplaced) await writeOffUnplaced(line, tables)
+    if (isUnplaced) missing.push(await writeOffUnplaced(line, tables))
     else await takeOut(line, store_id, tables)
+  }
+  return isUnplaced ? missing : lines
+}
+
+/**
+ * An item owes units that a count has missed while orders had them (items/stock.ts). Units that are
+ * written off as missing are those, so the item owes fewer. They no longer count as taken away by
+ * that count, or its undo would put them on sale.
+ */
+export async function lowerOwed(missing: readonly Units[], tables: TableSession): Promise<void> {
+  if (missing.length === 0 || !(await isGroupAt(writeOffsSinceVersion, tables))) return
+  for (const { serial, quantity } of plus(missing)) {
+    const item = await itemAt(serial, tables)
+    const { counted } = item
+    if (!counted?.owed) continue
+    const units = Math.min(counted.owed, quantity)
+    const added = counted.added < 0 ? Math.min(0, counted.added + units) : counted.added
+    tables.put(items, { ...item, counted: { ...counted, added, owed: counted.owed - units } })
   }
 }
 
@@ -67,7 +89,7 @@ async function takeOut(
  * the item is short of are known to be missing already. The others leave the warehouse, and then the
  * fullest shelves. If that was the wrong shelf, the sum is right, and a count corrects the shelves.
  */
-async function writeOffUnplaced(line: StoreOrderLine, tables: TableSession): Promise<void> {
+async function writeOffUnplaced(line: StoreOrderLine, tables: TableSession): Promise<Units> {
   const { serial } = line
   const item = await itemAt(serial, tables)
   const known = Math.min(line.quantity, item.stores?.short ?? 0)
@@ -82,4 +104,5 @@ async function writeOffUnplaced(line: StoreOrderLine, tables: TableSession): Pro
     if (quantity > 0) await takeOut({ serial, quantity }, store_id, tables)
     left -= quantity
   }
+  return { serial, quantity: line.quantity - known }
 }
