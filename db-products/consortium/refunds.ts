@@ -15,6 +15,7 @@ import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command, type Context, query, type Rows, rowsIn } from '../declare.ts'
 import * as field from '../fields.ts'
+import type { Fate } from '../fulfilment/units.ts'
 import type { TradedRefund__Output } from '../gen/index.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost, minus } from '../items/units.ts'
@@ -144,7 +145,8 @@ async function refundTradedSale(
   const lines = [{ serial: sale.serial, quantity }]
   const order = await decidingOrderOf(sale, tables)
   if (order === undefined) {
-    await refundUnits(await countCancelled(trade, tables), { lines, restock }, tables)
+    const fate = await fateOf(restock, undefined, tables)
+    await refundUnits(await countCancelled(trade, tables), { lines, fate }, tables)
   } else {
     const units = placeUnits(order, lines, from)
     if (typeof units === 'string') return refuse('NOT_REFUNDABLE', { message: units })
@@ -197,14 +199,14 @@ async function countCancelled(trade: TradeRow, tables: TableSession): Promise<Sa
 
 type Refunded = {
   readonly lines: readonly Units[]
-  readonly restock: boolean
+  readonly fate: Fate
   readonly postageOf?: readonly number[]
 }
 
 /** Counts them in the trade, and then like any refund. `sold`: all sales of the trade. */
 async function refundUnits(
   sold: readonly SaleRow[],
-  { lines, restock, postageOf = [] }: Refunded,
+  { lines, fate, postageOf = [] }: Refunded,
   tables: TableSession,
 ): Promise<void> {
   const purchaseId = sold[0]?.purchase_id
@@ -215,7 +217,7 @@ async function refundUnits(
   }))
   await cancelUnits(purchaseId, { lines: named, postageOf }, tables)
   const repaid = { refundId: '', purchaseId, lines, postageOf: postageOf.map((id) => senderOf(id)) }
-  await countUnits(repaid, { sold, isRestocked: restock }, tables)
+  await countUnits(repaid, { sold, fate }, tables)
 }
 
 type PartnersWord = {
@@ -249,8 +251,8 @@ export async function takeRefunds(
   const orders = await ordersOfPurchase(reservationIdOf(key.partner, key.purchase_id), tables)
   // Only an order can show that units have not left.
   const gone = orders.length === 0 ? units : atMost(units, orders.flatMap(keptOf))
-  await refundUnits(sold, { lines: gone, restock: false, postageOf }, tables)
-  await refundUnits(sold, { lines: minus(units, gone), restock: true }, tables)
+  await refundUnits(sold, { lines: gone, fate: 'restock in stores', postageOf }, tables)
+  await refundUnits(sold, { lines: minus(units, gone), fate: 'restock' }, tables)
   const now = await tradeAt(key, tables)
   putTrade(now, tables, now.evidence.includes(evidence) ? undefined : evidence)
 }

@@ -1,6 +1,8 @@
 /** What the refund of a sale does to the parts that were to deliver it. */
 import { unitsIn } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { Fate } from '../fulfilment/units.ts'
+import { lowerOwed, writeOff } from '../fulfilment/write-off.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import {
   listAtStore,
@@ -25,13 +27,13 @@ export class RefundedParts {
   }
 
   /**
-   * Shrinks a sale's parts to at most `owed` units. Those that leave are for sale again, unless
-   * the warehouse had them: it may have sent them already.
+   * Shrinks a sale's parts to at most `owed` units. Those that leave meet their `fate`, unless the
+   * warehouse had them: it may have sent them already.
    */
-  async drop({ purchase_id, serial }: SaleRow, owed: number): Promise<Dropped> {
+  async drop({ purchase_id, serial }: SaleRow, owed: number, fate: Fate): Promise<Dropped> {
     this.#open ??= await selectOrders(ordersSql.ofPurchase, purchase_id, this.#tables)
     const open = this.#open.map((part) => this.#changed.get(part.id) ?? part).filter(isOpen)
-    const { changed, ...dropped } = await dropFrom(open, { serial, owed }, this.#tables)
+    const { changed, ...dropped } = await dropFrom(open, { serial, owed, fate }, this.#tables)
     for (const part of changed) this.#changed.set(part.id, part)
     return dropped
   }
@@ -46,7 +48,7 @@ type Dropped = { readonly backOnSale: number; readonly stillOpen: number }
 
 async function dropFrom(
   orders: readonly StoreOrderRow[],
-  { serial, owed }: { readonly serial: number; readonly owed: number },
+  { serial, owed, fate }: { readonly serial: number; readonly owed: number; readonly fate: Fate },
   tables: TableSession,
 ): Promise<Dropped & { readonly changed: readonly StoreOrderRow[] }> {
   const keys = orders.flatMap(({ store_id }) => (store_id === null ? [] : { store_id, serial }))
@@ -65,7 +67,9 @@ async function dropFrom(
     left -= unitsIn(dropped)
     if (order.store_id !== null) await setAside(order.store_id, dropped, -1, tables)
     await listAtStore({ ...order, lines: kept }, tables)
-    if (order.state !== 'warehouse') {
+    if (order.state !== 'warehouse' && fate === 'write off') {
+      await lowerOwed(await writeOff({ ...order, lines: dropped }, tables), tables)
+    } else if (order.state !== 'warehouse') {
       await putBackOnSale(dropped, tables)
       backOnSale += unitsIn(dropped)
     }

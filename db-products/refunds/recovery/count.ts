@@ -14,6 +14,7 @@ import {
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
 import { putOwing } from '../../fulfilment/changes.ts'
+import type { Fate } from '../../fulfilment/units.ts'
 import { settleOwed } from '../../items/stock.ts'
 import { itemAt, items, type Units } from '../../items/tables.ts'
 import { atMost, countOf, minus, plus } from '../../items/units.ts'
@@ -34,6 +35,7 @@ import { counting, openOf, senderOfOrder } from '../../orders/units.ts'
 import { countInSale, restock, salesOfPurchase } from '../../sales/restock.ts'
 import { refunds, type SaleRow } from '../../sales/tables.ts'
 import { RefundedParts } from '../../stores/refunded.ts'
+import { fateOf } from '../decide.ts'
 import { catchUpTrade, countInTrades } from '../trades.ts'
 import { rebateByLine, withLostRebate } from './amounts.ts'
 import { isStillSetOff, withLostSetOff, withoutReversed } from './disputes.ts'
@@ -59,7 +61,8 @@ export async function countUnexpected(
     }
   }
   if (await awaitsLateWin(repaid, tables)) return succeed({})
-  const orders = await countUnits(repaid, { sold, isRestocked: repaid.restock }, tables)
+  const fate = await fateOf(repaid.restock, undefined, tables)
+  const orders = await countUnits(repaid, { sold, fate }, tables)
   const moved = orders.flatMap((one) => one.moved)
   if (repaid.tellsPartners) await countInTrades({ ...repaid, lines: minus(lines, moved) }, tables)
   if (parseOrderRefundId(refundId))
@@ -82,7 +85,7 @@ type Counted = { readonly order: SellerOrderRow; readonly moved: readonly Units[
 /** `sold`: the sales of its purchase, which have these units. */
 export async function countUnits(
   repaid: Repaid,
-  { sold, isRestocked }: { readonly sold: readonly SaleRow[]; readonly isRestocked: boolean },
+  { sold, fate }: { readonly sold: readonly SaleRow[]; readonly fate: Fate },
   tables: TableSession,
 ): Promise<Counted[]> {
   const orders = await countInOrders(repaid, tables)
@@ -96,7 +99,7 @@ export async function countUnits(
     const units = quantity - countOf(serial, moved)
     if (units === 0) continue
     const open = order && countOf(serial, openOf(order))
-    await moveUnits(sale, { units, open, isRestocked, parts }, tables)
+    await moveUnits(sale, { units, open, fate, parts }, tables)
   }
   parts.store()
   return orders
@@ -106,21 +109,21 @@ export async function countUnits(
 type Refunded = {
   readonly units: number
   readonly open: number | undefined
-  readonly isRestocked: boolean
+  readonly fate: Fate
   readonly parts: RefundedParts
 }
 
 async function moveUnits(
   sale: SaleRow,
-  { units, open, isRestocked, parts }: Refunded,
+  { units, open, fate, parts }: Refunded,
   tables: TableSession,
 ): Promise<void> {
   const { stores } = await itemAt(sale.serial, tables)
   const owed = open ?? sale.quantity - sale.refunded
-  const { backOnSale = 0, stillOpen = 0 } = stores ? await parts.drop(sale, owed) : {}
+  const { backOnSale = 0, stillOpen = 0 } = stores ? await parts.drop(sale, owed, fate) : {}
   await settleOwed([{ serial: sale.serial, quantity: backOnSale }], tables)
   const counts = { units: units - backOnSale, stillOpen: open ?? stillOpen }
-  if (isRestocked) await restock(sale.sale_serial, counts, tables)
+  if (fate === 'restock') await restock(sale.sale_serial, counts, tables)
 }
 
 /** What the group's data version knows. */

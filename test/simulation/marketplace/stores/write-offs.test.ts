@@ -141,3 +141,21 @@ it.each([
   await way()
   expect(await stock()).toEqual({ forSale: 10, inStore: 10 })
 })
+
+it.each([
+  ['waiting', 31, false, 8],
+  ['offered', 31, false, 8],
+  ['accepted', 31, false, 8],
+  ['offered', 31, true, 10],
+  ['offered', 24, false, 10],
+] as const)(
+  'a refund that a restore has lost: %s units at version %i, restock %s [Y24]',
+  async (state, version, restock, left) => {
+    await order(2, state)
+    await street.restore(street.backUp())
+    street.tables.put(groupVersionTable, { one: true, version })
+    const purchaseId = street.orders[0]?.purchaseId ?? ''
+    await street.must({ type: 'countRefund', refundId: 'r', purchaseId, lines: lamps(2), restock })
+    expect(await stock()).toEqual({ forSale: left, inStore: left })
+  },
+)
