@@ -11,7 +11,11 @@ import { settling } from '../orders/money/bank.ts'
 import { leftOf } from '../orders/money/rules.ts'
 import { type Placed, unitsIn, withParts } from '../orders/parts.ts'
 import { orderAt, withDecided, withRequest } from '../orders/rows.ts'
-import type { DecidedCancellation, SellerOrderRow } from '../orders/tables.ts'
+import {
+  type DecidedCancellation,
+  type SellerOrderRow,
+  writeOffsSinceVersion,
+} from '../orders/tables.ts'
 import { openOf } from '../orders/units.ts'
 import { oneTillSinceVersion } from '../stores/access.ts'
 import { updateStore } from '../stores/shelves.ts'
@@ -36,6 +40,28 @@ export async function tellTills({ parts }: Placed, tables: TableSession): Promis
   for (const { state, store_id } of parts) {
     if (state === 'accepted' && store_id !== null) await updateStore(store_id, () => ({}), tables)
   }
+}
+
+/**
+ * A sentence, if asking the tills for these open units would change what becomes of those that they
+ * are asked for already, or the other way round. All units of a request share one fate.
+ */
+export async function fateConflict(
+  placed: Placed,
+  { lines, isRestocked }: Pick<DecidedCancellation, 'lines' | 'isRestocked'>,
+  tables: TableSession,
+): Promise<string | undefined> {
+  const { id, cancel_request } = placed.order
+  const earlier = cancel_request?.decided
+  if (!earlier || !(await isGroupAt(writeOffsSinceVersion, tables))) return undefined
+  const asked = await takenFromStores(placed, lines, tables)
+  const isSame = !earlier.isUncollected && isRestocked === earlier.isRestocked
+  const writesOffAll = !isRestocked && minus(earlier.lines, asked).length === 0
+  if (asked.length === 0 || isSame || writesOffAll) return undefined
+  const waits = `Order ${id} waits for a till to give up units that`
+  if (earlier.isUncollected) return `${waits} were not collected. Wait for it, or force this.`
+  const fate = earlier.isRestocked ? 'go back on sale' : 'leave the stock'
+  return `${waits} ${fate}. Give the same answer for these, wait for the till, or force this.`
 }
 
 /** Asking again for the same units adds none. They answer the buyer's request, if there is one. */

@@ -29,6 +29,7 @@ import type { SellerOrderRow } from '../orders/tables.ts'
 import { openOf } from '../orders/units.ts'
 import { estimateOrder } from '../orders/weights.ts'
 import { force } from '../stores/access.ts'
+import { fateConflict } from './ask-stores.ts'
 import { askOwner, cancelForBuyer, cancelNow, cancelOrAsk } from './cancel.ts'
 import { askSeller, declineCancellation, declinedProblem } from './cancel-requests.ts'
 import { notePickupChanged, putOrder } from './changes.ts'
@@ -193,6 +194,8 @@ async function cancelOrder(
   if (problem) return notOpen(order, problem)
   if (named.buyerId === undefined) {
     const bySeller = { lines, reason, by: 'seller', isRestocked: !writesOff } as const
+    const conflict = !isForced && (await fateConflict(placed, bySeller, tables))
+    if (conflict) return notOpen(order, conflict)
     const cancel = isForced ? cancelNow : cancelOrAsk
     return await viewOf(await cancel(placed, bySeller, tables), tables)
   }

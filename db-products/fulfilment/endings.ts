@@ -16,7 +16,7 @@ import { jsonReply } from '../stores/messages.ts'
 import { takeBack, unassigned, unitsOf } from '../stores/orders.ts'
 import { updateStore } from '../stores/shelves.ts'
 import { isOpen, isRestored, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
-import { askStores, dropUnaccepted } from './ask-stores.ts'
+import { askStores, dropUnaccepted, fateConflict } from './ask-stores.ts'
 import { cancel, deliver, putDelivered, routeSome } from './parts.ts'
 import { deliverAgain } from './restored.ts'
 import { waitingProblem } from './write-off.ts'
@@ -98,6 +98,8 @@ async function askTill(
   }
   const placed = await withParts(await orderAt(part.order_id, tables), tables)
   const wanted = { lines: plus(part.lines), by: 'seller', reason: '', isRestocked } as const
+  const message = await fateConflict(placed, wanted, tables)
+  if (message !== undefined) return refuse('ORDER_NOT_FOUND', { message })
   await askStores(placed, wanted, tables)
   return succeed({ isRequested: true })
 }

@@ -10,7 +10,7 @@ import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { takenFromStores } from '../fulfilment/ask-stores.ts'
+import { fateConflict, takenFromStores } from '../fulfilment/ask-stores.ts'
 import { askOwner, cancelOrAsk } from '../fulfilment/cancel.ts'
 import { putOwing } from '../fulfilment/changes.ts'
 import { writeOffProblem } from '../fulfilment/write-off.ts'
@@ -222,6 +222,7 @@ async function cancelAtStores(
 ): Promise<Outcome<OrderView>> {
   const problem =
     tooManyRefunds(placed.order)?.message ??
+    (await fateConflict(placed, { lines: open, isRestocked: restock }, tables)) ??
     (restock ? undefined : await writeOffProblem(placed, open, tables))
   if (problem !== undefined) return no(problem)
   const said =

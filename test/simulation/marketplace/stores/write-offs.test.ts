@@ -90,6 +90,35 @@ describe.each(['waiting', 'offered', 'accepted'] as const)('units that are %s', 
   })
 })
 
+describe('while a till is asked for units', () => {
+  const asking = Object.entries(ways).filter(([, way]) => way !== refundSales)
+
+  it.each(asking)('%s cannot put them back on sale after all [J10]', async (_, way) => {
+    await order(2, 'accepted')
+    await way(false)
+    await expect(way(true)).rejects.toThrow('units that leave the stock. Give the same answer')
+    await way(false)
+    await street.hear(till)
+    expect(await stock()).toEqual({ forSale: 8, inStore: 8 })
+  })
+
+  it('one that is missing does not take the others out of the stock [J10]', async () => {
+    await order(6, 'accepted')
+    await cancel(5, true)
+    await expect(cancel(1, false)).rejects.toThrow('units that go back on sale. Give the same')
+    await street.hear(till)
+    await cancel(1, false)
+    expect(await stock()).toEqual({ forSale: 9, inStore: 9 })
+  })
+
+  it('they can all turn out to be missing', async () => {
+    await order(2, 'accepted')
+    for (const restock of [true, false]) await cancel(2, restock)
+    await street.hear(till)
+    expect(await stock()).toEqual({ forSale: 8, inStore: 8 })
+  })
+})
+
 it('the till puts back only the rest of a part that has lost a unit', async () => {
   await order(3, 'accepted')
   await cancel(1, false)
