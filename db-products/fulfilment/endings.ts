@@ -26,7 +26,7 @@ const ending = z.object({
   id: serialNumber,
   state: z.enum(orderEndings),
   force,
-  /** Without it, cancelled units leave the stock. Old log entries restock them. */
+  /** Since version 31. False: cancelled units leave the stock. */
   restock: z.boolean().optional(),
 })
 
@@ -72,7 +72,7 @@ async function endOrder(
   if (state === 'delivered') return await noteDelivery(order, tables, groupTimeMs)
   if (state === 'waiting') return await resume(order, tables, groupTimeMs)
   const needsTill = order.state === 'accepted' && (await isGroupAt(oneTillSinceVersion, tables))
-  const isRestocked = restock === true || !(await isGroupAt(writeOffsSinceVersion, tables))
+  const isRestocked = restock !== false || !(await isGroupAt(writeOffsSinceVersion, tables))
   if (needsTill && !isForced) return await askTill(order, isRestocked, tables)
   const isUnplaced = !isRestocked && order.state === 'waiting'
   const message = isUnplaced ? await waitingProblem(order.lines, tables) : undefined

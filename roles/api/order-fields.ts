@@ -90,10 +90,9 @@ export const force = flag.exactOptional().meta({
 })
 
 export const sellersCancellation = cancellation.extend({
-  restock: flag.exactOptional().meta({
+  restock: flag.default(true).meta({
     description:
-      'True: the units go back on sale. False: you do not have them, so they leave the stock. ' +
-      'Without it, they go back on sale only if the buyer has asked to cancel them all.',
+      'True: the units go back on sale. False: you do not have them, so they leave the stock.',
   }),
   force,
 })

@@ -8,10 +8,9 @@ import type { Reply } from '../../platform/http/operation.ts'
 import type { PageBody } from '../api/bodies.ts'
 import * as operations from '../api/operations/orders.ts'
 import type { orderFilters } from '../api/order-fields.ts'
-import { isAskedByBuyer, openOf } from '../api/order-progress.ts'
 import type { OrderBody } from '../api/orders.ts'
 import { type Hidden, nothingHidden, readHidden } from './accounts/hidden.ts'
-import { orderBody, orderIn, readVisibleOrderBodies } from './order-bodies.ts'
+import { orderIn, readVisibleOrderBodies } from './order-bodies.ts'
 import type { RoleOptions } from './process.ts'
 import { readReceipt, type ReceiptAtPartner, type ReceiptSources } from './receipts.ts'
 import { pageBody } from './wire.ts'
@@ -137,18 +136,11 @@ function addCancellation(api: Api, options: OrderOptions): void {
     operations.cancelOrder({ isBuyer }),
     async ({ request, params: { id: orderId }, body, deadline }) => {
       const { lines = [], reason } = body
+      const writesOff = 'restock' in body && body.restock === false
       const force = 'force' in body && body.force === true
       const { accountId, context } = await beginWrite({ request, deadline }, options, 'order')
-      const { products } = options.groups
-      const named = { orderId, ...ownerOf(options, accountId) }
-      const grantsRequest = async (): Promise<boolean> => {
-        const found = await products.getOrder({ context: {}, ...named }, { deadline })
-        const order = orderBody(orderIn(found), undefined)
-        return isAskedByBuyer(order, body.lines ?? openOf(order))
-      }
-      const restock = isBuyer || ('restock' in body ? body.restock : await grantsRequest())
-      const wanted = { context, ...named, lines, reason, writesOff: !restock, force }
-      const reply = await products.cancelOrder(wanted, { deadline })
+      const wanted = { context, orderId, lines, reason, writesOff, ...ownerOf(options, accountId) }
+      const reply = await options.groups.products.cancelOrder({ ...wanted, force }, { deadline })
       const { state, by } = orderIn(reply).cancellation ?? {}
       const isRequest = state === 'requested' && (isBuyer || by === 'seller')
       const answer = await replyWithOrder(reply, options, { request, deadline })

@@ -46,7 +46,7 @@ export function storeMethods(api: ApiClient) {
         ...options
       }: WriteOptions & { readonly force?: boolean; readonly restock?: boolean | undefined } = {},
     ): Promise<{ readonly isRequested: boolean }> {
-      const body = { state, ...(force && { force }), ...(restock !== undefined && { restock }) }
+      const body = { state, ...(force && { force }), ...(restock === false && { restock }) }
       const input = { params: { id }, body, ...options }
       return { isRequested: (await request('PATCH /v1/store-orders/{id}', input)).status === 202 }
     },

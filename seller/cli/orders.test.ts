@@ -57,13 +57,13 @@ describe('orders', () => {
     const { said } = await run('orders cancel 12')
     expect(said).toMatch(/You have asked to cancel 1 × Mug\. .* with --force\./)
     await run('orders cancel 12 --force')
-    expect(sent.at(-1)?.body).toEqual({ force: true })
+    expect(sent.at(-1)?.body).toEqual({ force: true, restock: false })
   })
 
   it.each([
     ['--restock', null, true, 'go back on sale.'],
     ['--no-restock', null, false, 'leave the stock.'],
-    ['', null, undefined, 'leave the stock, because --restock was not given.'],
+    ['', null, false, 'leave the stock, because --restock was not given.'],
     ['', { state: 'requested', by: 'buyer', lines: oneMug }, true, 'go back on sale.'],
   ])('cancel %s says what becomes of the units', async (flag, cancellation, restock, text) => {
     const { run, sent } = await seller({
@@ -72,6 +72,18 @@ describe('orders', () => {
     })
     expect((await run(`orders cancel 12 2-1=1 ${flag}`)).said).toContain(`The units ${text}`)
     expect(sent.at(-1)?.body).toEqual({ lines: oneMug, restock })
+  })
+
+  it.each([
+    ['--restock', undefined, 'go back on sale.'],
+    ['', false, 'leave the stock, because --restock was not given.'],
+  ])('stores cancel %s sends what it says', async (flag, restock, text) => {
+    const { run, sent } = await seller({
+      'GET /v1/store-orders': { items: [], next: null },
+      'PATCH /v1/store-orders/20': { status: 204 },
+    })
+    expect((await run(`stores cancel 20 ${flag}`)).said).toContain(`The units ${text}`)
+    expect(sent.at(-1)?.body).toEqual({ state: 'cancelled', restock })
   })
 
   it('upload names the rows that are refused', async () => {
@@ -105,8 +117,8 @@ describe('orders', () => {
       'POST /v1/orders/12/shipments',
       { lines: oneMug, trackingNumber: '9400' },
     ],
-    ['cancel 12 M1=1', 'POST /v1/orders/12/cancellation', { lines: oneMug }],
-    ['cancel 12 --reason Broken', 'POST /v1/orders/12/cancellation', { reason: 'Broken' }],
+    ['cancel 12 M1=1', 'POST /v1/orders/12/cancellation', { lines: oneMug, restock: false }],
+    ['cancel 12 --reason Broken', 'POST /v1/orders/12/cancellation', { reason: 'Broken', restock: false }],
     [
       'refund-return 12 --restock',
       'PATCH /v1/orders/12/returns/2',

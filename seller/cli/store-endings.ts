@@ -61,7 +61,8 @@ export function addEndings(stores: Command, context: () => CliContext<SellerClie
             : `Order ${orderNumber(part)}: the part with ${oneLine(linesText(part))}`
         const restock = await askRestock(context(), given, () => state === 'cancelled')
         try {
-          const { isRequested } = await client.endOrder(id, state, { force, restock })
+          const how = state === 'cancelled' ? { force, restock: restock ?? false } : {}
+          const { isRequested } = await client.endOrder(id, state, how)
           const outcome = isRequested ? `waits. ${tillIsAsked}` : done
           const result = { id, orderId, ...(isRequested && { isRequested }) }
           printResult(context(), result, `${subject} ${outcome}`)

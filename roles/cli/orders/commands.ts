@@ -266,7 +266,7 @@ export function addCancel(orders: Command, run: WithOrders, role: 'seller' | 'bu
       const change = context.client.cancelOrder(id, {
         lines,
         reason,
-        ...(restock !== undefined && { restock }),
+        ...(before && { restock: restock ?? false }),
         ...(force && { force }),
       })
       const order = await changeOrder(context, { id, change }, summary)

@@ -25,6 +25,7 @@ export async function askRestock(
   return await select({ message: 'What becomes of the units?', choices }, questionContext())
 }
 
+/** Without an answer they leave it: an unsold unit does less harm than a sold one that is missing. */
 export const restockText = (restock: boolean | undefined): string =>
   restock
     ? 'The units go back on sale.'

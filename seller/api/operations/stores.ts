@@ -85,7 +85,7 @@ export const endOrder = defineOperation({
   body: z.strictObject({
     state: z.enum(orderEndings, { error: 'must be delivered, cancelled or waiting' }),
     restock: flag.exactOptional().meta({
-      description: 'True: cancelled units go back on sale. Otherwise they leave the stock.',
+      description: 'False: cancelled units leave the stock. Otherwise they go back on sale.',
     }),
     force,
   }),

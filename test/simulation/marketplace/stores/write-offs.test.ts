@@ -155,15 +155,15 @@ it('units that a till has sold a second time are not written off twice', async (
   expect(await stock()).toEqual({ forSale: 0, inStore: 8 })
 })
 
-it('a part leaves the stock unless its seller says otherwise [J10]', async () => {
+it('a part goes back on sale unless its seller says otherwise [J10]', async () => {
   await order(2, 'offered')
   await street.must({ type: 'endOrder', sellerId: 1, id: 1, state: 'cancelled' })
-  expect(await stock()).toEqual({ forSale: 8, inStore: 8 })
+  expect(await stock()).toEqual({ forSale: 10, inStore: 10 })
 })
 
 it.each([
   () => refundSales(false),
-  () => street.must({ type: 'endOrder', sellerId: 1, id: 1, state: 'cancelled' }),
+  () => street.must({ type: 'endOrder', sellerId: 1, id: 1, state: 'cancelled', restock: false }),
 ])('until the group is upgraded, an entry restocks as it did', async (way) => {
   await order(2, 'offered')
   street.tables.put(groupVersionTable, { one: true, version: 24 })
