@@ -133,7 +133,8 @@ it('units that are written off leave the shelf that had them [T1, T21]', async (
 it('units that are written off stay so when more are cancelled [T1, T21]', async () => {
   await accepted(2)
   await cancel(1, { writesOff: true })
-  await cancel(2)
+  await expect(cancel(2)).rejects.toThrow('Give the same answer')
+  await cancel(2, { writesOff: true })
   await street.hear(till)
   expect(street.tables.all(shelves)).toMatchObject([{ online: 1, promised: 0 }])
 })
