@@ -13,7 +13,8 @@ export function listIn(text: string): string[] {
   const escaped = text.replace(/\d+(?:,\d+)+/g, (digits: string, at: number) => {
     const [before, after] = [text.slice(0, at), text.slice(at + digits.length)]
     const startsWord = !/[\p{L}./-]$/u.test(before)
-    const hasUnit = /^\s?(?!x(?!\p{L}))[\p{L}%°"″]/iu.test(after)
+    // Neither `x` in `30,40x50` nor a size as in `1,2XL` is a unit.
+    const hasUnit = /^\s?(?!x+[sl]?(?!\p{L}))[\p{L}%°"″]/iu.test(after)
     const isDecimal = isSpaced || (startsWord && (hasUnit || digits.startsWith('0,')))
     return isDecimal && digits.split(',').length === 2 ? digits.replace(',', '\\,') : digits
   })
