@@ -5,7 +5,7 @@ import { AppError } from '../../common/errors.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
-import { findRefund, refundAtOrder } from '../../roles/server/refunds.ts'
+import { findRefund, refundAtOrder, writesOffInStores } from '../../roles/server/refunds.ts'
 import { given, refundBody } from '../../roles/server/wire.ts'
 import type * as requests from '../api/requests.ts'
 import { type Begun, finishing } from './audit-log.ts'
@@ -121,17 +121,17 @@ async function refundPart(
   const { deadline } = call.withDeadline()
   if (await findRefund(call.office.customers, refundId, deadline)) return 'opened'
   const { lines, postageOf } = partOf(namedIn(refunding), [order])
+  const units = {
+    restock: wanted.restock,
+    ...(!isForAll(wanted) && { lines, withPostage: postageOf.length > 0, from: wanted.from ?? '' }),
+  }
   const outcome = await refundAtOrder(
     call.office,
     {
       orderId: order.id,
       refundId,
-      restock: wanted.restock,
-      ...(!isForAll(wanted) && {
-        lines,
-        withPostage: postageOf.length > 0,
-        from: wanted.from ?? '',
-      }),
+      ...units,
+      writesOffInStores: writesOffInStores(order, units),
       contextFor: (step) => context(`${step} ${order.id}`),
     },
     deadline,

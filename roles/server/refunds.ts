@@ -12,10 +12,14 @@ import type {
 } from '../../db-customers/api.ts'
 import type {
   DueRefund__Output,
+  Order__Output,
   RefundOrderRequest,
   RefundSalesRequest,
 } from '../../db-products/api.ts'
+import { countOf, takesOpenUnits } from '../api/order-progress.ts'
+import type { OrderUnits } from '../api/orders.ts'
 import type { Customers, Groups, WriteContext } from './groups.ts'
+import { orderBody } from './order-bodies.ts'
 
 export async function findRefund(
   customers: Pick<Customers, 'getRefund'>,
@@ -52,6 +56,21 @@ export function openDueRefund(
   const lists = { lines: [...lines], postageOf: [...postageOf] }
   const request = { context, refundId, purchaseId, reason, restock, sellerId, decision, ...lists }
   return customers.openRefund({ ...request, isExact: due.isExact ?? false }, { deadline })
+}
+
+/**
+ * Whether this refund takes units out of the stock that a running replica of 0.5.0 would put back on
+ * sale: they are for a store to deliver, and `from` does not name them. Without `lines`, it takes all.
+ */
+export function writesOffInStores(
+  found: Order__Output,
+  wanted: { readonly lines?: OrderUnits; readonly from?: string; readonly restock: boolean },
+): boolean {
+  if (wanted.restock || wanted.from || found.parts.length === 0) return false
+  const order = orderBody(found, undefined)
+  const inStores = order.parts.flatMap(({ lines }) => lines)
+  const units = (wanted.lines ?? order.lines).filter(({ itemId }) => countOf(itemId, inStores) > 0)
+  return takesOpenUnits(order, units)
 }
 
 /** `contextFor` gives each repeat of the request the same context for a step. */

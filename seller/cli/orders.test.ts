@@ -118,7 +118,11 @@ describe('orders', () => {
       { lines: oneMug, trackingNumber: '9400' },
     ],
     ['cancel 12 M1=1', 'POST /v1/orders/12/cancellation', { lines: oneMug, restock: false }],
-    ['cancel 12 --reason Broken', 'POST /v1/orders/12/cancellation', { reason: 'Broken', restock: false }],
+    [
+      'cancel 12 --reason Broken',
+      'POST /v1/orders/12/cancellation',
+      { reason: 'Broken', restock: false },
+    ],
     [
       'refund-return 12 --restock',
       'PATCH /v1/orders/12/returns/2',

@@ -2,8 +2,9 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { RefundReply__Output } from '../../db-customers/api.ts'
+import type { Order__Output } from '../../db-products/api.ts'
 import type { Groups, WriteContext } from '../../roles/server/groups.ts'
-import { findRefund, refundAtOrder } from '../../roles/server/refunds.ts'
+import { findRefund, refundAtOrder, writesOffInStores } from '../../roles/server/refunds.ts'
 
 type SaleRefund = {
   readonly refundId: string
@@ -15,19 +16,31 @@ type SaleRefund = {
   readonly contextFor: (step: string) => WriteContext
 }
 
+export async function orderOfSale(
+  { products }: Pick<Groups, 'products'>,
+  { sellerId, purchaseId }: Pick<SaleRefund, 'sellerId' | 'purchaseId'>,
+  deadline: Deadline,
+): Promise<Order__Output | undefined> {
+  // A partner may name its purchases in a way that no search takes.
+  if (!/^[\w/-]{1,128}$/.test(purchaseId)) return undefined
+  const request = { context: {}, sellerId, purchaseId, limit: 1 }
+  return (await products.searchSellerOrders(request, { deadline })).orders[0]
+}
+
 export async function refundSale(
   groups: Pick<Groups, 'customers' | 'products'>,
   { purchaseId, contextFor, from, ...wanted }: SaleRefund,
   deadline: Deadline,
 ): Promise<RefundReply__Output> {
   const known = await findRefund(groups.customers, wanted.refundId, deadline)
-  const request = { context: {}, sellerId: wanted.sellerId, purchaseId, limit: 1 }
-  const [order] = known
-    ? []
-    : (await groups.products.searchSellerOrders(request, { deadline })).orders
-  const decided =
-    order &&
-    (await refundAtOrder(groups, { ...wanted, orderId: order.id, from, contextFor }, deadline))
+  const order = known ? undefined : await orderOfSale(groups, { ...wanted, purchaseId }, deadline)
+  const units = { ...wanted, from }
+  const atOrder = order && {
+    ...units,
+    orderId: order.id,
+    writesOffInStores: writesOffInStores(order, units),
+  }
+  const decided = atOrder && (await refundAtOrder(groups, { ...atOrder, contextFor }, deadline))
   if (typeof decided === 'object') return decided
   // A repeat gets its first answer from this, too.
   const opening = { ...wanted, refundId: known?.id ?? wanted.refundId, purchaseId }

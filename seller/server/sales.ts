@@ -11,12 +11,13 @@ import type { Api } from '../../platform/http/api.ts'
 import type { ReplyOf } from '../../platform/http/operation.ts'
 import type * as bodies from '../../roles/api/bodies.ts'
 import { type WriteContext, writeContext } from '../../roles/server/groups.ts'
+import { writesOffInStores } from '../../roles/server/refunds.ts'
 import { moneyOf, pageBody, ratingBody, refundBody, timeOf } from '../../roles/server/wire.ts'
 import { keyOf } from '../../roles/server/writes.ts'
 import type { SaleBody } from '../api/bodies.ts'
 import * as operations from '../api/operations/sales.ts'
 import type { SellerOptions } from './options.ts'
-import { refundSale } from './sale-refund.ts'
+import { orderOfSale, refundSale } from './sale-refund.ts'
 
 export function addSales(api: Api, { groups: { products }, sessions }: SellerOptions): void {
   api.operation(operations.listSales, async ({ request, query, deadline }) => {
@@ -65,7 +66,9 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
       const sale = await groups.products.getSale({ context: {}, id, sellerId }, { deadline })
       const idempotency = keyOf(request, sellerId, options)
       const unique = idempotency.requestIdFor('refund').slice(0, 22)
+      const lines = [{ itemId: sale.itemId, quantity }]
       if (partnerOfReservation(sale.purchaseId) !== undefined) {
+        const order = await orderOfSale(groups, { sellerId, purchaseId: sale.purchaseId }, deadline)
         const context = writeContext(idempotency, 'open')
         const request = {
           context,
@@ -75,6 +78,7 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
           quantity,
           restock,
           from,
+          writesOffInStores: !!order && writesOffInStores(order, { lines, from, restock }),
         }
         const traded = await groups.products.refundTradedSale(request, { deadline })
         return opened(tradedRefundBody(traded), traded.replayed)
@@ -83,7 +87,6 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
         const message = `Sale ${id} is from an order at a portal, which was not paid by card.`
         throw new AppError('NOT_REFUNDABLE', { message })
       }
-      const lines = [{ itemId: sale.itemId, quantity }]
       const wanted = {
         refundId: `r${unique}`,
         purchaseId: sale.purchaseId,
