@@ -21,7 +21,7 @@ export const stateVersion = 31
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = '9fa115bf1b6e7fdf'
+export const stateShape = 'ee8b99e1079d2b2e'
 
 /** The versions that releases have had, oldest first. */
 export const releasedVersions = [1, 9, 14, 20, 24] as const
