@@ -1,7 +1,7 @@
 /**
- * Reads what imports up to 0.5.0 have noted in the id of a count. Such ids are in log entries,
- * stored results and the Undo records of browsers, and 0.5.0's importer still sends them. The
- * migration to version 31 in db-products/upgrade.ts gives the same fields for stored items.
+ * Reads what imports up to 0.5.0 have noted in the id of a count. Such ids are in items that were
+ * not counted since, in log entries, stored results and the Undo records of browsers, and 0.5.0's
+ * importer still sends them.
  *
  * `0010 v3>5 price?` means: a file had 10 units, of which open orders needed 2, one for each zero.
  * An export of the item's version 3 was edited to 5. The item is a draft that waits for its price.
@@ -11,10 +11,7 @@ import { type DoubtField, doubtFields, type Imported } from './listings.ts'
 
 const figure = '(0*)(0|[1-9][0-9]{0,5}|1000000)(?:[(]([0-9]{1,6})[)])?'
 
-/** PostgreSQL reads it in the same way. The migration uses it, so it must never change. */
-export const formerIdPattern: string = `^(?:${figure})? ?(?:v([0-9]{1,15})>${figure})?$`
-
-const formerId = new RegExp(formerIdPattern)
+const formerId = new RegExp(`^(?:${figure})? ?(?:v([0-9]{1,15})>${figure})?$`)
 
 export function doubtsInFormerId(countId: string | null | undefined): DoubtField[] {
   return doubtFields.filter((field) => countId?.includes(` ${field}?`))

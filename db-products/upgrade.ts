@@ -2,7 +2,6 @@
  * What each data version has changed in a products group. How to add to it:
  * "Changing what is stored" in CONTRIBUTING.md.
  */
-import { formerIdPattern } from '../common/former-count-ids.ts'
 import type { Migration } from '../replication/state-machine/application.ts'
 
 export const migrations: readonly Migration[] = [
@@ -251,33 +250,8 @@ export const migrations: readonly Migration[] = [
   },
   {
     to: 31,
-    // What imports have noted in the id of a count gets fields, as by importedInFormerId().
-    sql: `
-      ALTER TABLE state.items ADD COLUMN imported jsonb;
-      UPDATE state.items SET imported = known.imported
-      FROM (
-        SELECT id, jsonb_strip_nulls(jsonb_build_object(
-          'quantities', quantities,
-          'doubts', doubts,
-          'exportVersion', part[4]::bigint,
-          'needed', nullif(needed, 0),
-          'isSubtracted', CASE WHEN needed > 0 THEN false END
-        )) AS imported
-        FROM (SELECT DISTINCT count_id AS id FROM state.items) AS ids,
-          regexp_match(regexp_replace(id, ' (price|quantity)[?]', '', 'g'), '${formerIdPattern}') AS part,
-          LATERAL (
-            SELECT coalesce(array_agg(part[at + 1]::bigint ORDER BY units, at), '{}') AS quantities,
-                   max(units) AS needed
-            FROM unnest(ARRAY[1, 5]) AS at, coalesce(part[at + 2]::bigint, length(part[at])) AS units
-            WHERE part[at + 1] IS NOT NULL
-          ) AS figures,
-          LATERAL (
-            SELECT coalesce(array_agg(field ORDER BY field), '{}') AS doubts
-            FROM unnest(ARRAY['price', 'quantity']) AS field WHERE strpos(id, ' ' || field || '?') > 0
-          ) AS awaited
-        WHERE cardinality(quantities) + cardinality(doubts) > 0
-      ) AS known
-      WHERE count_id = known.id`,
+    // What imports remember gets fields. importedOf() converts the ids of earlier counts.
+    sql: 'ALTER TABLE state.items ADD COLUMN imported jsonb',
   },
   {
     to: 31,

@@ -51,7 +51,7 @@ export async function afterCount(
   const counted = (await isGroupAt(countedSinceVersion, tables))
     ? { added: more + owedBefore - owed, addedByHand: 0, owed }
     : null
-  const imported = count.imported ?? importedInFormerId(count.id)
+  const imported = count.imported ?? null
   return afterChange({ ...item, count_id: count.id, counted, imported }, more)
 }
 
@@ -70,7 +70,7 @@ export function withoutDoubts({
 }: ItemRow): Pick<ItemRow, 'count_id' | 'imported'> {
   return {
     count_id: count_id && formerIdWithoutDoubts(count_id),
-    imported: imported?.quantities.length ? { ...imported, doubts: [] } : null,
+    imported: imported && { ...imported, doubts: [] },
   }
 }
 

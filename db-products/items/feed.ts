@@ -2,7 +2,7 @@
 import { itemId } from '../../common/ids.ts'
 import { detailsIn } from '../../common/item-details.ts'
 import { picturePath } from '../../common/pictures.ts'
-import type { ItemRow } from './tables.ts'
+import { type ItemRow, importedOf } from './tables.ts'
 
 export type ShownItem = NonNullable<ReturnType<typeof showItem>>
 
@@ -11,7 +11,7 @@ export function showItem(item: ItemRow, currency: string) {
   const { product } = item
   const [picture] = item.pictures
   if (item.is_removed || item.origin !== null) return undefined
-  const doubts = item.imported?.doubts ?? []
+  const doubts = item.hidden?.isDraft ? (importedOf(item)?.doubts ?? []) : []
   return {
     id: itemId(item.category, item.serial),
     sellerId: item.seller_id,

@@ -16,7 +16,7 @@ import type {
 } from '../gen/index.ts'
 import type { ItemView } from './outcomes.ts'
 import { warehouseOf } from './stock.ts'
-import type { ItemRow } from './tables.ts'
+import { type ItemRow, importedOf } from './tables.ts'
 
 export type ItemPage = {
   readonly items: readonly ItemRow[]
@@ -78,7 +78,7 @@ function hiddenMessage(
 }
 
 function doubtsOf(item: ItemRow | ItemView): string[] {
-  if ('imported' in item) return item.imported?.doubts ?? []
+  if ('imported' in item) return importedOf(item)?.doubts ?? []
   return item.doubts ?? doubtsInFormerId(item.count_id)
 }
 
@@ -104,7 +104,8 @@ export function catalogueList(
   { currency }: Pick<Context, 'currency'>,
 ): ItemList__Output {
   const withStock = (item: ItemRow): Item__Output => {
-    const { count_id, counted, imported } = item
+    const { count_id, counted } = item
+    const imported = importedOf(item)
     const stock = {
       warehouse: warehouseOf(item),
       countId: count_id ?? '',

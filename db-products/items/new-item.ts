@@ -1,7 +1,6 @@
 /** A new item: its fields and its row. Sellers, the portals and the consortium all add items. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { importedInFormerId } from '../../common/former-count-ids.ts'
 import { itemId } from '../../common/ids.ts'
 import { withDetails } from '../../common/item-details.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
@@ -93,7 +92,6 @@ export function newRow(
   { name, category, keywords, condition, price, quantity, details, sku, ...counted }: NewItem,
   { serial, sellerId, groupTimeMs }: { serial: number; sellerId: number; groupTimeMs: number },
 ): ItemRow {
-  const count_id = details ? (counted.countId ?? String(quantity)) : null
   return {
     serial,
     category,
@@ -111,9 +109,9 @@ export function newRow(
     quantity,
     held: 0,
     put_up: quantity,
-    count_id,
+    count_id: details ? (counted.countId ?? String(quantity)) : null,
     counted: null,
-    imported: counted.imported ?? importedInFormerId(count_id),
+    imported: counted.imported ?? null,
     up: 0,
     down: 0,
     version: 1,

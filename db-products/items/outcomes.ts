@@ -2,7 +2,7 @@
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { doubtsInFormerId } from '../../common/former-count-ids.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
-import type { ItemRow } from './tables.ts'
+import { type ItemRow, importedOf } from './tables.ts'
 
 const itemColumns = [
   'serial',
@@ -44,8 +44,9 @@ export function itemView(item: ItemRow) {
 }
 
 /** The result of an old log entry has only the id, so `doubts` is left out where the id says them. */
-function draftView({ count_id, imported }: ItemRow) {
-  const doubts = imported?.doubts ?? []
+function draftView(item: ItemRow) {
+  const { count_id } = item
+  const doubts = importedOf(item)?.doubts ?? []
   return { count_id, ...(doubts.join() !== doubtsInFormerId(count_id).join() && { doubts }) }
 }
 

@@ -1,5 +1,6 @@
 /** The tables of schema.sql for items, their SKUs, their listings, and markings (hidden.ts). */
 import { assert } from '../../common/assert.ts'
+import { importedInFormerId } from '../../common/former-count-ids.ts'
 import type { Details } from '../../common/item-details.ts'
 import type { Imported, Option } from '../../common/listings.ts'
 import {
@@ -119,7 +120,7 @@ export const items = defineTable({
     count_id: nullable('text'),
     /** Null until its first count in version 24 or later. */
     counted: nullable(jsonb<Counted>()),
-    /** Each count replaces it. Null: nothing is known, as after the count of a program. */
+    /** Each count replaces it. Null after a program's or an earlier release's. See importedOf(). */
     imported: nullable(jsonb<Imported>()),
     up: 'bigint',
     down: 'bigint',
@@ -188,3 +189,11 @@ export const markings = defineTable({
 })
 
 export type Units = { readonly serial: number; readonly quantity: number }
+
+/**
+ * What imports know about the item. The id of an earlier release's count is converted here, and not
+ * in the row, because that must stay the same as on that release's replicas.
+ */
+export function importedOf(item: Pick<ItemRow, 'count_id' | 'imported'>): Imported | null {
+  return item.imported ?? importedInFormerId(item.count_id)
+}

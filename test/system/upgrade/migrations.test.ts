@@ -1,7 +1,7 @@
 /** Data of older versions under this program, without a group. */
 import type { Client } from 'pg'
 import { afterEach, describe, expect, it } from 'vitest'
-import { importedInFormerId } from '../../../common/former-count-ids.ts'
+import { importedOf } from '../../../db-products/items/tables.ts'
 import { NewerData } from '../../../common/newer-data.ts'
 import { customersApplication } from '../../../db-customers/application.ts'
 import { productsApplication } from '../../../db-products/application.ts'
@@ -189,7 +189,7 @@ it('sales without numbers, from the first databases, are numbered', async () => 
   expect(counted.rows).toEqual([{ value: before.rows.length }])
 })
 
-it('what imports have noted in the ids of counts gets the fields that an old command gives', async () => {
+it('what imports of 0.5.0 have noted in the ids of counts opens as fields', async () => {
   const known = (quantities: number[], more = {}) => ({ quantities, doubts: [], ...more })
   const needing = (needed: number) => ({ needed, isSubtracted: false })
   const fields = Object.entries({
@@ -219,8 +219,7 @@ it('what imports have noted in the ids of counts gets the fields that an old com
   )
   await SqlStateMachine.open(client, productsApplication('USD'))
   const { rows } = await client.query('SELECT count_id, imported FROM state.items ORDER BY serial')
-  expect(rows.slice(-fields.length).map(Object.values)).toEqual(fields)
-  for (const row of rows) expect(importedInFormerId(row.count_id)).toEqual(row.imported)
+  expect(rows.slice(-fields.length).map((row) => [row.count_id, importedOf(row)])).toEqual(fields)
 })
 
 it('refuses data of a newer version with one sentence', async () => {
