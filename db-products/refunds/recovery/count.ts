@@ -34,7 +34,7 @@ import {
 import { counting, openOf, senderOfOrder } from '../../orders/units.ts'
 import { countInSale, restock, salesOfPurchase } from '../../sales/restock.ts'
 import { refunds, type SaleRow } from '../../sales/tables.ts'
-import { RefundedParts } from '../../stores/refunded.ts'
+import { RefundedParts } from '../../fulfilment/refunded-parts.ts'
 import { fateOf } from '../decide.ts'
 import { catchUpTrade, countInTrades } from '../trades.ts'
 import { rebateByLine, withLostRebate } from './amounts.ts'
