@@ -19,7 +19,9 @@ export function filesOf(groups: readonly Group[], { isPublic = false } = {}) {
   const productGroups = groups.map(({ calls }) => calls)
   const products = routeProducts(productGroups as never, async (sellerId) => homeOf(sellerId))
   const customers = {
-    getAccount: async ({ id }: { id: number }) => ({ account: { username: `seller${id}` } }),
+    getAccount: async ({ id }: { id: number }) => ({
+      account: { role: 'SELLER', id, username: `seller${id}` },
+    }),
   }
   const config = { currency: 'USD', currencyDecimals: 2, isPublic }
   const call = commandLineCall({ config, customers, products, productGroups } as unknown as Office)

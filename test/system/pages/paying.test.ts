@@ -110,6 +110,7 @@ describe('in a browser, with Stripe', needs(browser), () => {
     await press(office, 'Download bank file')
     const file = await downloaded(office, () => confirm(office, 'Download bank file'))
     expect(file.text).toContain(',DE89370400440532013000,COBADEFFXXX,13.99,USD')
+    await office.getByRole('button', { name: /^Download again/ }).waitFor()
     await press(office, 'Mark all as paid')
     await office.getByLabel('Bank reference').fill('Transfer 41')
     await confirm(office, 'Mark $13.99 as paid')
