@@ -1,6 +1,7 @@
 /** What the customers group does when its rows have come from a backup. */
 import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import { restoreMails } from '../replication/mail/rows.ts'
+import { checkPicturesAgain } from '../replication/pictures/check.ts'
 import type { Restored } from '../replication/state-machine/application.ts'
 import { nextNumber } from '../replication/state-machine/counters.ts'
 import { isGroupAt } from '../replication/state-machine/state-tables.ts'
@@ -45,5 +46,6 @@ export async function restored(tables: TableSession, restore: Restored): Promise
   for (const sql of sinceBackupSql) await tables.execute(sql)
   await tables.execute(endLinksSql, [gap])
   await restoreMails(gap, tables)
+  await checkPicturesAgain(tables)
   for (const name of numbersSince13) await nextNumber(name, tables, gap)
 }

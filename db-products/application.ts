@@ -4,6 +4,7 @@ import { assetPath } from '../platform/assets.ts'
 import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import { restoreMails } from '../replication/mail/rows.ts'
 import { withoutProgress } from '../replication/parts/tables.ts'
+import { checkPicturesAgain } from '../replication/pictures/check.ts'
 import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
 import { productsViews } from './audit/views.ts'
@@ -71,6 +72,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     dateSetBack,
     audit: productsViews,
     async restored(tables, { gap, atMs }) {
+      await checkPicturesAgain(tables)
       await enterSlot(group, tables)
       await skipNumbers(gap, tables)
       await restoreStores(gap, tables)

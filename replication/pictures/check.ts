@@ -1,7 +1,7 @@
 /**
  * Releases up to 0.5.0 have stored pictures with their metadata. So each group goes through its
  * pictures, a page at a time, until a whole pass has found none to clean. How far it is belongs to
- * its state, so an old backup is checked again. buyer/pictures/clean.ts drives this.
+ * its state, and a restore begins anew. buyer/pictures/clean.ts drives this.
  *
  * A picture that the bucket has lost may come back with its metadata. So a pass that has missed one
  * is repeated a day later.
@@ -116,6 +116,12 @@ export function cleaned({ type, bytes }: z.output<typeof uncleanPicture>) {
 
 export function noteCleaned(tables: TableSession): void {
   tables.put(counters, { name: foundCounter, value: 1 })
+}
+
+/** After a restore, because the pictures that come back with it may be older than the last pass. */
+export async function checkPicturesAgain(tables: TableSession): Promise<void> {
+  const key = { name: placeCounter }
+  if (await tables.get(counters, key)) tables.remove(counters, key)
 }
 
 const place = integer(0, Number.MAX_SAFE_INTEGER)
