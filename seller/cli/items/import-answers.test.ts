@@ -1,10 +1,18 @@
-import { expect, it, vi } from 'vitest'
+import { PassThrough } from 'node:stream'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { own, plan } from '../../import/plan/testing.ts'
 import { askAtTerminal } from './import-answers.ts'
 
 // A seller who only presses Enter.
-vi.mock('@inquirer/prompts', () => ({ confirm: (asked: { default: boolean }) => asked.default }))
-vi.mock('./import-outcome.ts', () => ({ sayFinding() {} }))
+beforeEach(() => {
+  const keyboard = Object.assign(new PassThrough(), { isTTY: true })
+  keyboard.on('resume', () => setImmediate(() => keyboard.write('\r')))
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(keyboard as never)
+  for (const output of [process.stdout, process.stderr]) {
+    vi.spyOn(output, 'write').mockReturnValue(true)
+  }
+})
+afterEach(() => vi.restoreAllMocks())
 
 it.each([
   ['open orders', 12, 4, 2, { subtractsOpenUnits: true }],
