@@ -80,6 +80,8 @@ export type Imported = {
   readonly needed?: number | undefined
   /** The seller's answer about `needed`. Until there is one, these units are subtracted. */
   readonly isSubtracted?: boolean | undefined
+  /** The units that the latest count has taken away, while nobody has said that it is a new one. */
+  readonly lowered?: number | undefined
   /** Of a draft that an import has made: the values that it waits for. */
   readonly doubts: DoubtField[]
 }

@@ -88,6 +88,7 @@ export const imported = z.object({
   exportVersion: integer(0, Number.MAX_SAFE_INTEGER).optional(),
   needed: integer(0, QUANTITY_MAX).optional(),
   isSubtracted: z.boolean().optional(),
+  lowered: integer(0, QUANTITY_MAX).optional(),
   doubts: z.array(z.enum(doubtFields)).max(doubtFields.length),
 })
 

@@ -21,7 +21,7 @@ export const stateVersion = 31
  * names the new one. Replace it without raising the version only if no stored byte changes, as when
  * a type is renamed.
  */
-export const stateShape = 'ee8b99e1079d2b2e'
+export const stateShape = 'e20bb8d32ac4990c'
 
 /** The versions that releases have had, oldest first. */
 export const releasedVersions = [1, 9, 14, 20, 24] as const

@@ -88,6 +88,9 @@ export const imported = z
         description: "The seller's answer about `needed`. Until there is one, they are subtracted.",
         examples: [true],
       }),
+    lowered: field.unitsForSale.optional().meta({
+      description: 'The units that the latest count has taken away, although it may be an old one.',
+    }),
     doubts: listOf(z.enum(doubtFields), doubtFields.length, 'fields').meta({
       description: 'The values that a draft waits for. Publishing it empties this list.',
       examples: [[]],

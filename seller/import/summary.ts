@@ -79,9 +79,10 @@ export function stockQuestionsOf({ repeats, needed }: Outcome): StockQuestion[] 
   const unclear = repeats.filter(({ isSameFile }) => !isSameFile)
   const units = needed.reduce((sum, one) => sum + one.needed, 0)
   const effect = needed.some(({ isSubtracted }) => isSubtracted) ? 'are' : 'are not'
+  const taken = unclear.some(({ isTaken }) => isTaken) ? 'count as new' : 'do not count'
   const texts = {
     countsAgain: `this file was imported before, and the stock or the orders of ${counted(same.length, 'item')} have changed since`,
-    isNewCount: `the quantities of ${counted(unclear.length, 'item')} may have been imported before, and could bring sold units back`,
+    isNewCount: `the quantities of ${counted(unclear.length, 'item')} may have been imported before, and ${unclear.some(({ isOpen }) => isOpen) ? 'could bring sold units back' : taken}`,
     subtractsOpenUnits: `the counts may include ${counted(units, 'unit')} of open orders, which ${effect} subtracted`,
   }
   const asking = (option: StockQuestion['option'], question: string, all: readonly Counted[]) => {
@@ -100,7 +101,7 @@ export function stockQuestionsOf({ repeats, needed }: Outcome): StockQuestion[] 
 type Counted = NeededUnits | Repeat
 
 function entryOf(one: Counted): string {
-  const more = 'needed' in one ? `${one.needed} needed` : `${one.inShop} in stock before`
+  const more = 'needed' in one ? `${one.needed} in open orders` : `${one.inShop} in stock before`
   return `${excerpt(one.name)} (line ${one.line}): ${one.inFile} in the file, ${more}`
 }
 

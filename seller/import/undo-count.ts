@@ -91,7 +91,9 @@ function guess(counting: Counting, item: OwnItem): Undoing {
 
 function takingBack(added: number, { before }: Counting, item: OwnItem): Undoing {
   // A record of 0.5.0 has no `imported`. The marketplace then finds it in the id.
-  const { id = countIdOf(item), imported } = before.count ?? {}
+  const { id = countIdOf(item), imported: known } = before.count ?? {}
+  // She may have put those units back by hand, which the item no longer knows.
+  const imported = known && { ...known, lowered: undefined }
   if (added === 0) return { count: { id, imported }, warnings: [] }
   const isShort = added > Math.min(item.quantity, item.warehouse)
   return {

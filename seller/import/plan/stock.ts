@@ -6,6 +6,7 @@
  * open orders are subtracted from a count until she says that it does not include them.
  */
 import { IMPORTED_QUANTITIES_MAX, type Imported } from '../../../common/listings.ts'
+import { QUANTITY_MAX } from '../../../common/money.ts'
 import type { BatchEdit, CatalogueItem as OwnItem } from '../../api.ts'
 import type { Doubt, CatalogueItem as Line } from '../read/catalogue.ts'
 import type { NeededUnits, PlanOptions, Repeat } from './types.ts'
@@ -41,7 +42,13 @@ type Count = NonNullable<BatchEdit['count']>
  * A change of the stock that the plan has seen, so a unit that sells meanwhile stays sold. The id is
  * new for each version of the item, so the count can be sent twice.
  */
-export function countOf(item: OwnItem, file: string, imported = item.imported, change = 0): Count {
+export function countOf(
+  item: OwnItem,
+  file: string,
+  known = item.imported,
+  { change = 0, lowered = 0 } = {},
+): Count {
+  const imported = known && { ...known, lowered: lowered > 0 ? lowered : undefined }
   const id = `${file}-${item.version}`
   return { id, ifId: item.countId, imported, ...(change !== 0 && { change, mayOwe: true }) }
 }
@@ -71,6 +78,14 @@ export function recountOf(
   const most = subtracts ? least : quantity
 
   const isSameFile = latest?.file === file
+  // A change by hand may have corrected that count already.
+  const mayGiveBack = isSameFile && !options.countsAgain && item.lastCount?.addedByHand === 0
+  const lowered = (mayGiveBack && latest.lowered) || 0
+  if (latest && lowered > 0 && options.isNewCount === false) {
+    const old = { ...latest, needed: undefined, isSubtracted: undefined }
+    const repeat = { isSameFile: false, isTaken: false, isOpen: false }
+    return { count: countOf(item, file, old, { change: lowered }), repeat }
+  }
   const isRepeat = isSameFile || mayBeOld(quantity, mark, item)
   const answer = !isRepeat || options.countsAgain || (isSameFile ? false : options.isNewCount)
   // 0.5.0 has stored no fingerprint, and has advised to repeat a file in order to subtract.
@@ -79,7 +94,9 @@ export function recountOf(
   const isOpen = answer === undefined && !isTaken
   const isAsLeft = stock === quantity - subtractedBy(latest) && open === (latest?.needed ?? 0)
   const differs = isSameFile ? !isAsLeft : isOpen || stock !== most
-  const repeat = isRepeat && differs ? { isSameFile, isTaken, isOpen } : undefined
+  const awaits = lowered > 0 && options.isNewCount === undefined
+  const usual = isRepeat && differs ? { isSameFile, isTaken, isOpen } : undefined
+  const repeat = awaits ? { isSameFile: false, isTaken: true, isOpen: false } : usual
   if (isOpen) {
     // Nothing is written, so the question stays, and either answer finds the stock as it was.
     const needed = neededOf(open, subtracts)
@@ -101,8 +118,13 @@ export function recountOf(
   const answered = stock + subtractedBy(latest) - subtractedBy(imported)
   // She may have put the subtracted units back by hand.
   const units = isTaken ? least : Math.min(answered, Math.max(stock, quantity))
-  const isNews = isTaken || latest?.file !== file || latest.isSubtracted !== imported.isSubtracted
-  const count = isNews ? countOf(item, file, imported, units - stock) : undefined
+  const unconfirmed =
+    answer === undefined || awaits ? Math.min(lowered + stock - units, QUANTITY_MAX) : 0
+  const isAnswered = latest?.isSubtracted !== imported.isSubtracted || (lowered > 0 && !awaits)
+  const isNews = isTaken || !isSameFile || isAnswered
+  const count = isNews
+    ? countOf(item, file, imported, { change: units - stock, lowered: unconfirmed })
+    : undefined
   return { count, needed: neededOf(needed, isSubtracted), repeat }
 }
 

@@ -37,7 +37,7 @@ export function catalogueBody(item: Item__Output): CatalogueItem {
 }
 
 function importedBody(message: Imported__Output): Imported {
-  const { file, quantities, exportVersion, needed, isSubtracted } = message
+  const { file, quantities, exportVersion, needed, isSubtracted, lowered } = message
   const doubts = doubtFields.filter((field) => message.doubts.includes(field))
-  return { quantities, doubts, ...given({ file, exportVersion, needed, isSubtracted }) }
+  return { quantities, doubts, ...given({ file, exportVersion, needed, isSubtracted, lowered }) }
 }

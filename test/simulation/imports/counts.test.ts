@@ -29,6 +29,30 @@ const edited = (shop: Shop, quantity: number): string =>
   exported(shop.catalogue()).replace(/USD,\d+,/, `USD,${quantity},`)
 
 describe('another file with the same quantity [I23]', () => {
+  it('lowers the stock at once, and gives that back if it was no new count', async () => {
+    const shop = await afterWeek()
+    await shop.changeByHand(27)
+    expect(await stockAfter(shop, weekly('4.50'))).toEqual([11, false])
+    await ship(shop, 1)
+    for (const _ of [1, 2]) {
+      expect(await stockAfter(shop, weekly('4.50'), { isNewCount: false })).toEqual([29, false])
+    }
+  })
+
+  it('gives nothing back after a yes, or after a change by hand', async () => {
+    const settlings = [
+      [(shop: Shop) => shop.import(weekly('4.50'), { isNewCount: true }), 11],
+      [(shop: Shop) => shop.changeByHand(19), 30],
+    ] as const
+    for (const [settle, stock] of settlings) {
+      const shop = await afterWeek()
+      await shop.changeByHand(27)
+      await shop.import(weekly('4.50'))
+      await settle(shop)
+      expect(await stockAfter(shop, weekly('4.50'), { isNewCount: false })).toEqual([stock, false])
+    }
+  })
+
   it('raises the stock only with an answer, and then once', async () => {
     const shop = await afterWeek()
     for (const _ of [1, 2]) expect(await stockAfter(shop, weekly('4.50'))).toEqual([3, true])

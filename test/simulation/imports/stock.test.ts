@@ -57,6 +57,9 @@ class Seller {
   #weeks = 0
   /** What the last import has put up, and what was changed by hand since. */
   last: { added: number; byHand: number; readonly before: readonly List[] } | undefined
+  /** What the last file has taken away, while she has not said whether it is a new count. */
+  #lowered = 0
+  #byHand = 0
   readonly shop: Shop
 
   constructor(shop: Shop) {
@@ -96,6 +99,7 @@ class Seller {
   async #changeByHand(change: number): Promise<void> {
     await this.shop.changeByHand(change)
     this.putUp += change
+    this.#byHand += change
     if (this.last) this.last.byHand += change
   }
 
@@ -114,11 +118,12 @@ class Seller {
     const list = this.#listFor(step)
     const text = listOf(list.figure, list.week)
     const counted = list.figure - (step.includesOpenOrders ? sum(this.open) : 0)
-    const due = isNew ? counted - unsold : 0
+    const isLast = list.week === this.files.at(-1)?.week
+    const lowered = isLast && this.#byHand === 0 ? this.#lowered : 0
     this.last = undefined
 
     let preview = await shop.preview(text)
-    const continues = step.answers === 'in a second run' && isNew
+    const continues = step.answers === 'in a second run'
     if (continues) await shop.send(preview)
     // An answer can bring up the next question.
     let answers: Answers = {}
@@ -127,10 +132,13 @@ class Seller {
       preview = await shop.preview(text, answers)
     }
     const before = shop.catalogue()[0]
+    const givenBack = answers.isNewCount === false ? lowered : 0
+    const due = isNew ? counted - unsold : givenBack
     for (const one of continues ? [] : step.meanwhile) await this.trade(one)
     if (step.lost !== 'nothing')
       await shop.send(preview, { continues, arrives: step.lost === 'answer' })
     await shop.send(preview, { continues })
+    if (preview.changes[0]?.count) this.#byHand = 0
 
     const stock = (before?.warehouse ?? 0) - (before?.owed ?? 0)
     const shown = stock + (preview.changes[0]?.count?.change ?? 0) - unsold
@@ -138,6 +146,8 @@ class Seller {
     if (isIgnored) expect(shown).toBeLessThanOrEqual(Math.max(0, due))
     const added = isIgnored ? shown : due
     this.putUp += added
+    const isSettled = answers.isNewCount !== undefined || answers.countsAgain === true
+    this.#lowered = isSettled ? 0 : lowered - added
     if (shop.reversals().length > 0) this.last = { added, byHand: 0, before: this.files }
     // The desk offers no Undo, so there must be nothing to take back.
     else expect(Math.abs(added)).toBe(0)
@@ -150,6 +160,7 @@ class Seller {
     this.last = undefined
     for (const one of step.meanwhile) await this.trade(one)
     const { warnings } = await this.shop.undo(own)
+    if (this.files !== before) this.#lowered = 0
     this.files = before
     // Undo may take a change in the other direction for a correction, but then it must say so.
     const mayBeCorrected = warnings.edited.length > 0
