@@ -176,8 +176,9 @@ export function detailsOf(outcome: Outcome): Section[] {
     if (kind === 'ignored column') return { title, findings: allValues(notes) }
     return { title, findings: causesOf(notes) }
   })
+  const ignored = new Set(byKind.get('ignored column')?.map(({ value }) => value))
   const taken = outcome.columns.flatMap(({ name, field, sample }) => {
-    if (field === undefined || sample === '') return []
+    if (field === undefined || sample === '' || ignored.has(name)) return []
     return name.toLowerCase() === field ? name : `${name} as ${field}`
   })
   return [

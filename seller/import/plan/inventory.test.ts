@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { detailsOf } from '../summary.ts'
 import type { ReadOptions } from '../read/catalogue.ts'
 import { lines } from '../read/testing.ts'
 import { apron, own, plan } from './testing.ts'
@@ -38,6 +39,14 @@ it.each([
   )
   const stock = { '3-1': 0, '3-2': 1, '3-3': 0, '3-4': 1 }
   expect(await counted(text)).toEqual({ stock, asked: [] })
+})
+
+it('names each column either as read or as ignored', async () => {
+  const { outcome } = await plan(lines(`${naming},Location,Available`, `${variants.ring},Shed,0`))
+  const withTitle = detailsOf(outcome).filter(({ findings }) =>
+    /\bTitle\b/.test(findings[0]?.text ?? ''),
+  )
+  expect(withTitle.map(({ title }) => title)).toEqual(['Ignored columns'])
 })
 
 it('asks before it adds up the units of several locations', async () => {
