@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import type { PurchaseId } from '../../common/ids.ts'
 import { isLegalTransition, type PurchaseState } from '../../common/purchase-states.ts'
+import { counters } from '../../replication/state-machine/counters.ts'
 import { groupVersionTable } from '../../replication/state-machine/state-tables.ts'
 import { stateVersion } from '../../replication/state-machine/versions.ts'
 import { accounts } from '../accounts/tables.ts'
@@ -126,6 +127,13 @@ it('group time walks the open purchases only while a suspension may have left so
   expect(waiting()).toHaveLength(1)
   await sweep()
   expect(waiting()).toEqual([])
+})
+
+it('group time leaves a new group empty, so that a backup can be restored into it', async () => {
+  const { tables, nowMs } = new World()
+  tables.put(groupVersionTable, { one: true, version: stateVersion })
+  await endPurchasesOfSuspended(0, tables, nowMs)
+  expect(tables.all(counters)).toEqual([])
 })
 
 it('until the group is upgraded, it goes on as in 0.5.0', async () => {

@@ -36,6 +36,8 @@ export async function endPurchasesOfSuspended(
   groupTimeMs: number,
 ): Promise<'more' | 'done'> {
   if (!(await isGroupAt(SINCE_VERSION, tables))) return 'done'
+  // A new group must store nothing, because only an empty one takes a backup.
+  if ((await lastNumber('purchase', tables)) === 0) return 'done'
   if (buyerId === 0 && (await lastNumber(SETTLED, tables)) === 1) return 'done'
   const { rows } = await tables.select(ofSuspendedSql, [buyerId])
   for (const { id } of rows as Pick<PurchaseRow, 'id'>[]) {
