@@ -292,8 +292,9 @@ it('a mail outlasts a full quota and its sender, and keeps its Message-ID [Z2]',
   // On a slow machine, a server is now and then not ready.
   const read = async (path: string) =>
     (await axios.get(`${cluster.report.buyers[0]}${path}`, { headers, validateStatus: null })).data
-  await until(async () => 'mail' in (await read('/readyz')).checks, 'it shows', seldom)
-  expect((await read('/readyz')).checks.mail.detail).toMatch(/mail server fails.*quota exceeded/)
+  // Until the next attempt, it may still show the outage of the test before.
+  const shown = async (): Promise<string> => (await read('/readyz')).checks.mail?.detail ?? ''
+  await expect.poll(shown).toMatch(/mail server fails.*quota exceeded/)
   expect(await read('/metrics')).toMatch(/^agora_mail_server_failing\S* 1$/m)
   mailbox.answer = async (step) => {
     if (step === 'message') await stopMailing('SIGKILL')
