@@ -53,7 +53,8 @@ export function callerRules(market: () => OfficeMarket): void {
       expect(await first.find(text), text).toMatchObject({ accounts: [], orders: [] })
     }
     const { accounts } = await first.find(String(account.id))
-    expect(accounts.filter(({ role }) => role === 'buyer')).toEqual([])
+    // The made-up name of another buyer may have a word that begins with these digits.
+    expect(accounts).not.toContainEqual(expect.objectContaining(account))
     expect((await first.find(`#${sent}`)).orders).toMatchObject([{ id: sent, address: null }])
   })
 
