@@ -79,29 +79,32 @@ export function recountOf(
 
   const isSameFile = latest?.file === file
   // A change by hand may have corrected that count already.
-  const mayGiveBack = isSameFile && !options.countsAgain && item.lastCount?.addedByHand === 0
-  const lowered = (mayGiveBack && latest.lowered) || 0
-  if (latest && lowered > 0 && options.isNewCount === false) {
+  const mayGiveBack = !options.countsAgain && item.lastCount?.addedByHand === 0
+  const lowered = (isSameFile && mayGiveBack && latest.lowered) || 0
+  // Only the open orders have made it a lower count, so without them it must be asked about again.
+  const mayRaise = subtractedBy(latest) > (latest?.lowered ?? Infinity)
+  const reopens = mayRaise && subtracts === false && !options.isNewCount && !options.countsAgain
+  if (latest && (reopens || (lowered > 0 && options.isNewCount === false))) {
+    const isOpen = options.isNewCount === undefined
     const old = { ...latest, needed: undefined, isSubtracted: undefined }
-    const repeat = { isSameFile: false, isTaken: false, isOpen: false }
-    return { count: countOf(item, file, old, { change: lowered }), repeat }
+    const change = mayGiveBack ? latest.lowered : 0
+    const count = countOf(item, file, isOpen ? { ...old, file: undefined } : old, { change })
+    return { count, repeat: { isSameFile: false, isTaken: false, isOpen } }
   }
   const isRepeat = isSameFile || mayBeOld(quantity, mark, item)
   const answer = !isRepeat || options.countsAgain || (isSameFile ? false : options.isNewCount)
   // 0.5.0 has stored no fingerprint, and has advised to repeat a file in order to subtract.
   const unsubtracted = subtracts && !latest?.file ? (latest?.needed ?? 0) : 0
-  const isTaken = answer ?? most <= stock - unsubtracted
-  const isOpen = answer === undefined && !isTaken
+  const isOpen = answer === undefined && most > stock - unsubtracted
+  const isTaken = answer ?? (!isOpen || least < stock - unsubtracted)
   const isAsLeft = stock === quantity - subtractedBy(latest) && open === (latest?.needed ?? 0)
   const differs = isSameFile ? !isAsLeft : isOpen || stock !== most
   const awaits = lowered > 0 && options.isNewCount === undefined
   const usual = isRepeat && differs ? { isSameFile, isTaken, isOpen } : undefined
-  const repeat = awaits ? { isSameFile: false, isTaken: true, isOpen: false } : usual
-  if (isOpen) {
-    // Nothing is written, so the question stays, and either answer finds the stock as it was.
-    const needed = neededOf(open, subtracts)
-    return { needed: needed && { ...needed, isSubtracted: least >= stock }, repeat }
-  }
+  const unanswered = { isSameFile: false, isTaken: true, isOpen: mayRaise && !subtracts }
+  const repeat = awaits ? unanswered : usual
+  // Nothing is written, so the question stays, and either answer finds the stock as it was.
+  if (isOpen && !isTaken) return { needed: neededOf(open, subtracts), repeat }
 
   // Today's open orders say nothing about an old count: some have left, and others are newer.
   const needed = isTaken ? open : (latest?.needed ?? 0)

@@ -62,6 +62,35 @@ describe('another file with the same quantity [I23]', () => {
     expect(await stockAfter(shop, weekly('4.50'), { isNewCount: true })).toEqual([10, false])
   })
 
+  /** 9 are in stock, 3 wait in an order, and another file says 11. */
+  async function withLowerRest(): Promise<Shop> {
+    const shop = await afterWeek()
+    await shop.changeByHand(9)
+    await shop.sell(3)
+    for (const _ of [1, 2]) expect(await stockAfter(shop, weekly('4.50'))).toEqual([8, true])
+    return shop
+  }
+
+  it.each([
+    [{ subtractsOpenUnits: true }, 8, false],
+    [{ isNewCount: true }, 8, true],
+    [{ isNewCount: false }, 9, false],
+    [{ subtractsOpenUnits: false }, 9, true],
+    [{ subtractsOpenUnits: false, isNewCount: false }, 9, false],
+    [{ subtractsOpenUnits: false, isNewCount: true }, 11, false],
+  ])('is lower without the open orders, and then %j leaves %i', async (answers, ...expected) => {
+    const shop = await withLowerRest()
+    for (const _ of [1, 2]) expect(await stockAfter(shop, weekly('4.50'), answers)).toEqual(expected)
+  })
+
+  it('that has no open orders in it can still be called new', async () => {
+    const shop = await withLowerRest()
+    const keeps = { subtractsOpenUnits: false }
+    expect(await stockAfter(shop, weekly('4.60'), keeps)).toEqual([9, true])
+    const answers = { ...keeps, isNewCount: true }
+    expect(await stockAfter(shop, weekly('4.60'), answers)).toEqual([11, false])
+  })
+
   it('is a difference without an update', async () => {
     const own = (await afterWeek()).catalogue()
     const { differences } = await plan(listOf(11), own, { update: false })

@@ -144,7 +144,7 @@ it.each([
   await shop.import(listOf(10), keeps)
   await shop.sell(1)
   const { outcome } = await shop.import(listOf(10, 2))
-  expect([hasOpenDoubts(outcome), outcome.needed]).toMatchObject([true, [{ isSubtracted: false }]])
+  expect([hasOpenDoubts(outcome), outcome.needed]).toMatchObject([true, [{ isSubtracted: true }]])
   await shop.import(listOf(10, 2), answers)
   expect(shop.forSale).toBe(left)
 })

@@ -144,6 +144,8 @@ class Seller {
     const shown = stock + (preview.changes[0]?.count?.change ?? 0) - unsold
     const isIgnored = hasIgnored(preview, answers)
     if (isIgnored) expect(shown).toBeLessThanOrEqual(Math.max(0, due))
+    // A question does not keep units on sale that her new count lacks.
+    if (isIgnored && isNew && !isLast) expect(shown).toBeLessThanOrEqual(due)
     const added = isIgnored ? shown : due
     this.putUp += added
     const isSettled = answers.isNewCount !== undefined || answers.countsAgain === true
