@@ -21,6 +21,7 @@ import { callAllGroups } from './group-calls.ts'
 import { secretMarkOf } from './lost-time.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 import { type Snapshots, takeSnapshots } from './snapshots.ts'
+import { mustLeaveOutLedger } from './without-mock.ts'
 
 const haltedAdvice = 'To copy the data as it is before that entry: ./agora backup --salvage FILE'
 
@@ -34,9 +35,11 @@ export async function backup(
   { isCopiedElsewhere = false } = {},
 ): Promise<void> {
   const startedAtMs = performance.now()
+  const lacksLedger = await mustLeaveOutLedger(cluster)
   const written = await fromAnyMember((failures) =>
-    intoFile(path, (writer) => copyAll(cluster, writer, failures)),
+    intoFile(path, (writer) => copyAll(cluster, writer, { failures, lacksLedger })),
   )
+  if (lacksLedger) say(`The mock payment service is down, so ${path} lacks its test payments.`)
   const isWithData = !isCopiedElsewhere && (await isOnDataDisk(cluster, path))
   for (const problem of await recordBackup(cluster, written, { isWithData })) say(problem)
   for (const problem of await checkRoomForNext(path, written.sizeBytes)) say(problem)
@@ -70,11 +73,13 @@ export async function intoFile<Result>(
   }
 }
 
+export type CopyAttempt = { readonly failures: Failures; readonly lacksLedger: boolean }
+
 /** One attempt of fromAnyMember(). Resolves with how long writes have waited. */
 export async function copyAll(
   cluster: Cluster,
   writer: BackupWriter,
-  failures: Failures,
+  { failures, lacksLedger }: CopyAttempt,
 ): Promise<number> {
   // Copies of an empty or foreign part would push the good backups out of the store.
   await refuseMisfits(cluster)
@@ -89,7 +94,12 @@ export async function copyAll(
     const snapshots = await takeSnapshots({
       groups,
       failures,
-      ledger: { open: (timeoutMs) => ledger.openOnDisk(writer.scratchPath(), timeoutMs) },
+      ledger: {
+        open: async (timeoutMs) =>
+          lacksLedger
+            ? { payments: [], records: 0 }
+            : await ledger.openOnDisk(writer.scratchPath(), timeoutMs),
+      },
     })
     const takenAt = new Date().toISOString()
     const copies = snapshots.groups.map((snapshot) => new GroupCopy(cluster, snapshot))

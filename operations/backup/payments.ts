@@ -20,7 +20,7 @@ const silenceMaxMs = 60_000
 const batchMax = 200
 
 export type LedgerSnapshot = {
-  readonly payments: AsyncIterable<ListedPayment>
+  readonly payments: Iterable<ListedPayment> | AsyncIterable<ListedPayment>
   /** The ledger's position. A running payment service of 0.5.0 does not name it. */
   readonly records: number | undefined
 }

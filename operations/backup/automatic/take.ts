@@ -20,8 +20,8 @@ import { AppError } from '../../../common/errors.ts'
 import { unlessAborted } from '../../../platform/abort.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
 import { makePrivateFolder } from '../../../platform/private-folder.ts'
-import { type Failures, fromAnyMember } from '../any-member.ts'
-import { copyAll } from '../backup.ts'
+import { fromAnyMember } from '../any-member.ts'
+import { type CopyAttempt, copyAll } from '../backup.ts'
 import { withParts } from '../changes/parts.ts'
 import { beginStream, placeOfBackup } from '../changes/stream.ts'
 import { recordBackup } from '../completed.ts'
@@ -66,9 +66,10 @@ export async function takeBackup(
   const removeAtExit = (): void => removeWorkFile(path)
   process.once('exit', removeAtExit)
   try {
-    const { serial, head } = await withParts(cluster, (parts) => placeOfBackup(parts, job))
+    const place = await withParts(cluster, (parts) => placeOfBackup(parts, job))
+    const { serial, head, lacksLedger = false } = place
     const { totals, sizeBytes } = await fromAnyMember((failures) =>
-      copyInto(path, { cluster, signal }, failures),
+      copyInto(path, { cluster, signal }, { failures, lacksLedger }),
     )
     const { header, lineage } = await validateOwn(path, signal)
     const { takenAt } = header
@@ -124,11 +125,11 @@ async function freeWorkFile({ directory }: Cluster): Promise<string> {
 async function copyInto(
   path: string,
   { cluster, signal }: Pick<Job, 'cluster' | 'signal'>,
-  failures: Failures,
+  attempt: CopyAttempt,
 ): ReturnType<BackupWriter['finish']> {
   const writer = await BackupWriter.open(path)
   try {
-    await unlessAborted(copyAll(cluster, writer, failures), signal)
+    await unlessAborted(copyAll(cluster, writer, attempt), signal)
     return await writer.finish()
   } catch (error) {
     await writer.discard()

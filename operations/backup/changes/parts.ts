@@ -9,6 +9,7 @@ import type { Head } from '../../../replication/state-machine/cut.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { withPresentMembers } from '../../cluster/groups/present.ts'
 import { callAllGroups, type GroupCalls } from '../group-calls.ts'
+import { canDoWithoutMock } from '../without-mock.ts'
 
 /** Short, because another member may answer in time. */
 const callTimeoutMs = 2_000
@@ -26,6 +27,8 @@ export type Survey = {
   readonly changedAt: Positions
   /** How long the oldest of the groups' changes has waited. */
   readonly waitedMs: number
+  /** The mock is down, and not needed. Cuts leave its ledger where the head has it. */
+  readonly lacksLedger: boolean
 }
 
 export type TakenCut = Pick<Head, 'serial' | 'positions' | 'ledgerMark'> & {
@@ -38,16 +41,20 @@ export class Parts {
   /** Customers first. */
   readonly #groups: readonly GroupCalls[]
   readonly #ledger: LedgerClient
+  readonly #cluster: Cluster
   /** The members that have answered last. */
   readonly #chosen = new Map<GroupCalls, Member>()
   /** The highest that any part has told. */
   #number = 0
   #ledgerRun = ''
+  /** Where the ledger stays in each cut, if the last survey has lacked it. */
+  #standstill: LedgerCutReply | undefined
 
   /** `cluster` must have the present members. */
   constructor(cluster: Cluster) {
     this.#groups = callAllGroups(cluster)
     this.#ledger = connectToLedger(cluster.config)
+    this.#cluster = cluster
   }
 
   async survey(): Promise<Survey> {
@@ -56,7 +63,7 @@ export class Parts {
     const { number, head } = first
     const positionOf = (part: string): number => head?.positions[part] ?? 0
     const [ledger, ...others] = await Promise.all([
-      this.#askLedger<LedgerChanges>('changes', { after: positionOf('ledger'), number }),
+      this.#describeLedger(first),
       ...products.map((group) => this.#describe(group, positionOf(group.group))),
     ])
     const reports = [first, ...others]
@@ -79,6 +86,7 @@ export class Parts {
         ledger.records,
       ),
       waitedMs: Math.max(...pending.map(({ firstAgoMs = 0 }) => firstAgoMs)),
+      lacksLedger: this.#standstill !== undefined,
     }
   }
 
@@ -143,7 +151,7 @@ export class Parts {
     const [customers, ...products] = this.#groups as [GroupCalls, ...GroupCalls[]]
     // Customers first, so that no group drops its tail for a head which customers does not have.
     const cuts = [await cutOf(customers), ...(await Promise.all(products.map(cutOf)))]
-    const ledger = await this.#askLedger<LedgerCutReply>('cut', { number })
+    const ledger = this.#standstill ?? (await this.#askLedger<LedgerCutReply>('cut', { number }))
     const hasRestarted = ledger.run !== this.#ledgerRun
     this.#ledgerRun = ledger.run
     this.#number = Math.max(ledger.number, ...cuts.map((one) => one.number))
@@ -179,6 +187,21 @@ export class Parts {
     return await this.#fromAny(calls, describe).catch((error) => lacking ?? Promise.reject(error))
   }
 
+  async #describeLedger({ number, head }: ChangesReport): Promise<LedgerChanges> {
+    const after = head?.positions.ledger ?? 0
+    const wasLacking = this.#standstill !== undefined
+    try {
+      const timeoutMs = wasLacking ? callTimeoutMs : readTimeoutMs
+      const report = await this.#askLedger<LedgerChanges>('changes', { after, number }, timeoutMs)
+      this.#standstill = undefined
+      return report
+    } catch (error) {
+      if (!wasLacking && !(await canDoWithoutMock(this.#cluster, error))) throw error
+      this.#standstill = { run: '', number, position: after, mark: head?.ledgerMark ?? '' }
+      return { ...this.#standstill, records: after }
+    }
+  }
+
   async #fromAny<Reply>(
     calls: GroupCalls,
     ask: (member: Member) => Promise<Reply>,
@@ -200,8 +223,8 @@ export class Parts {
     throw errors.find(({ details }) => details.awaitsUpgrade) ?? errors[0]
   }
 
-  #askLedger<Answer>(path: string, body: object): Promise<Answer> {
-    return this.#ledger.ask<Answer>(path, body, readTimeoutMs).catch((error: AppError) => {
+  #askLedger<Answer>(path: string, body: object, timeoutMs = readTimeoutMs): Promise<Answer> {
+    return this.#ledger.ask<Answer>(path, body, timeoutMs).catch((error: AppError) => {
       // The payment service of 0.5.0 has no such path.
       throw error.details.notServed ? awaitsUpgrade(error) : error
     })

@@ -22,6 +22,7 @@ class OnePart {
   head: Head | undefined
   isWhole = true
   waitedMs = 0
+  lacksLedger = false
 
   async survey(): Promise<Survey> {
     const canGoOn = this.isWhole && this.head?.isBroken === false

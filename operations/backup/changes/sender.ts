@@ -81,7 +81,10 @@ export class Sender {
     const isOwnTurn = !isOthers || waitedMs > changesMs * (1 + hesitation / 2)
     this.#head = survey.canGoOn && isOwnTurn ? head : undefined
     const { serial = Infinity } = this.#head ?? {}
-    this.#cuts = this.#cuts.filter((cut) => cut.serial > serial)
+    // Payments that are not stored yet cannot be fetched from a mock that is down.
+    const isReadable = ({ positions }: TakenCut): boolean =>
+      !survey.lacksLedger || positions.ledger === changedAt.ledger
+    this.#cuts = this.#cuts.filter((cut) => cut.serial > serial && isReadable(cut))
     const last = this.#cuts.at(-1) ?? this.#head
     if (last !== undefined && isBeyond(changedAt, last.positions)) {
       const cut = await parts.cut()

@@ -251,3 +251,25 @@ it('begin anew above all that the store has if the data was rolled back', async 
   await cluster.start()
   await expectNewStream(serial)
 })
+
+it('and backups of a live marketplace go on without the mock, whose payments follow later', async () => {
+  await trade(20)
+  await untilSaved()
+  const stored = Number(lastOf(lastOf(await pieces()).cuts).positions.ledger)
+  expect(stored).toBeGreaterThan(0)
+  expect(cluster.agora(['go-live'], { PAYMENT_PROVIDER: 'pickup' })).toMatchObject({ status: 0 })
+  cluster.signal('payment', 'SIGSTOP')
+  try {
+    await until(await signUp(), 'the account follows the backup')
+    const { serial } = await newest()
+    expect(await cluster.agoraMeanwhile(['backup', '--now'])).toMatchObject({ status: 0 })
+    await expectNewStream(serial)
+    const byHand = await cluster.agoraMeanwhile(['backup', join(folder, 'by-hand.gz')])
+    expect(byHand).toMatchObject({ status: 0, stderr: expect.stringContaining('test payments') })
+  } finally {
+    cluster.signal('payment', 'SIGCONT')
+  }
+  const payments = async () =>
+    (await pieces()).flatMap(({ changes }) => changes).filter(({ part }) => part === 'ledger')
+  await until(async () => (await payments()).length >= stored, 'all payments are stored')
+})
