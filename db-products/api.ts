@@ -94,6 +94,7 @@ const since: Since<ProductsDefinition> = {
   SumYear: () => 29,
   ListMissingFees: () => 29,
   EndOrder: ({ restock }) => (restock === false ? 31 : 0),
+  GetItems: ({ writesOffInStores }) => (writesOffInStores ? 31 : 0),
   RefundSales: ({ writesOffInStores }) => (writesOffInStores ? 31 : 0),
   RefundTradedSale: ({ writesOffInStores }) => (writesOffInStores ? 31 : 0),
   DecideDispute: ({ borneBy }) => (borneBy === 'other-order' ? 29 : 0),

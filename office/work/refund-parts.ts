@@ -5,7 +5,12 @@ import { AppError } from '../../common/errors.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
-import { findRefund, refundAtOrder, writesOffInStores } from '../../roles/server/refunds.ts'
+import {
+  awaitWriteOffs,
+  findRefund,
+  refundAtOrder,
+  writesOffInStores,
+} from '../../roles/server/refunds.ts'
 import { given, refundBody } from '../../roles/server/wire.ts'
 import type * as requests from '../api/requests.ts'
 import { type Begun, finishing } from './audit-log.ts'
@@ -144,6 +149,11 @@ async function refundWithoutOrder(
   { call, purchase, wanted, refundId, context }: Refunding,
   { lines = [], postageOf }: Pick<Wanted, 'lines' | 'postageOf'>,
 ): Promise<RefundBody> {
+  await awaitWriteOffs(
+    call.office,
+    { lines, restock: wanted.restock },
+    call.withDeadline().deadline,
+  )
   const reason = lines.length > 1 || postageOf?.length ? REASON : ''
   const opening = { refundId, purchaseId: purchase.id, lines, restock: wanted.restock, reason }
   // Somebody else may have refunded some of it since it was read.

@@ -73,6 +73,20 @@ export function writesOffInStores(
   return takesOpenUnits(order, units)
 }
 
+/**
+ * Before a refund that no order decides. Nothing shows whether its units are in stores, and its count
+ * cannot wait, because the buyer has her money by then. So this waits for the items' groups instead.
+ */
+export async function awaitWriteOffs(
+  { products }: Pick<Groups, 'products'>,
+  { lines, restock }: { readonly lines: OrderUnits; readonly restock: boolean },
+  deadline: Deadline,
+): Promise<void> {
+  if (restock || lines.length === 0) return
+  const ids = lines.map(({ itemId }) => itemId)
+  await products.getItems({ context: {}, ids, writesOffInStores: true }, { deadline })
+}
+
 /** `contextFor` gives each repeat of the request the same context for a step. */
 export type OrderRefund = Omit<RefundSalesRequest, 'context'> & {
   readonly contextFor: (step: 'decide' | 'open') => WriteContext

@@ -4,7 +4,12 @@ import { AppError } from '../../common/errors.ts'
 import type { RefundReply__Output } from '../../db-customers/api.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { Groups, WriteContext } from '../../roles/server/groups.ts'
-import { findRefund, refundAtOrder, writesOffInStores } from '../../roles/server/refunds.ts'
+import {
+  awaitWriteOffs,
+  findRefund,
+  refundAtOrder,
+  writesOffInStores,
+} from '../../roles/server/refunds.ts'
 
 type SaleRefund = {
   readonly refundId: string
@@ -42,6 +47,7 @@ export async function refundSale(
   }
   const decided = atOrder && (await refundAtOrder(groups, { ...atOrder, contextFor }, deadline))
   if (typeof decided === 'object') return decided
+  if (!known && !order) await awaitWriteOffs(groups, wanted, deadline)
   // A repeat gets its first answer from this, too.
   const opening = { ...wanted, refundId: known?.id ?? wanted.refundId, purchaseId }
   return await groups.customers

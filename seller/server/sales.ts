@@ -78,7 +78,9 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
           quantity,
           restock,
           from,
-          writesOffInStores: !!order && writesOffInStores(order, { lines, from, restock }),
+          writesOffInStores: order
+            ? writesOffInStores(order, { lines, from, restock })
+            : !restock && !from,
         }
         const traded = await groups.products.refundTradedSale(request, { deadline })
         return opened(tradedRefundBody(traded), traded.replayed)

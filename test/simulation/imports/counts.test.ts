@@ -80,7 +80,8 @@ describe('another file with the same quantity [I23]', () => {
     [{ subtractsOpenUnits: false, isNewCount: true }, 11, false],
   ])('is lower without the open orders, and then %j leaves %i', async (answers, ...expected) => {
     const shop = await withLowerRest()
-    for (const _ of [1, 2]) expect(await stockAfter(shop, weekly('4.50'), answers)).toEqual(expected)
+    for (const _ of [1, 2])
+      expect(await stockAfter(shop, weekly('4.50'), answers)).toEqual(expected)
   })
 
   it('that has no open orders in it can still be called new', async () => {

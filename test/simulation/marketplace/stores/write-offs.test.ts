@@ -227,3 +227,25 @@ it.each([
   await refundSale({ products, customers } as never, { ...wanted, ...answer }, deadline)
   expect(paths.map((path) => path.endsWith('@31'))).toEqual([waits])
 })
+
+it.each([
+  [false, ['@31', 'open']],
+  [true, ['open']],
+])('a refund without an order, with restock %s, takes the steps %j', async (restock, expected) => {
+  const steps: string[] = []
+  const products = {
+    searchSellerOrders: async () => ({ orders: [] }),
+    getItems: async (request: object) =>
+      steps.push(pathFor(productsDefinition().GetItems, request).slice(-3)),
+  }
+  const customers = {
+    getRefund: () => Promise.reject(new AppError('REFUND_NOT_FOUND')),
+    openRefund: async () => steps.push('open'),
+  }
+  const lines = [{ itemId: idOf(lamp), quantity: 1 }]
+  const wanted = { refundId: 'r', purchaseId: 'p', sellerId: 1, lines, restock, from: '' }
+  const contextFor = () => ({}) as never
+  const deadline = { atUnixMs: Infinity }
+  await refundSale({ products, customers } as never, { ...wanted, contextFor }, deadline)
+  expect(steps).toEqual(expected)
+})
