@@ -72,9 +72,9 @@ export const ledgerStory = story({
       from: '',
       to: file,
     }))
-    await group.check('medium', 'noteFetch', { ...fetchOf(102), files: [file, file], moves })
+    await group.check('small', 'noteFetch', { ...fetchOf(102), files: [file, file], moves })
     const begun = { ...fetchOf(103), files: [file, file], stage: 'begun', replaces: file }
-    await group.check('medium', 'noteFetch', { ...begun, moves })
+    await group.check('small', 'noteFetch', { ...begun, moves })
     await group.check('small', 'noteFetch', { ...begun, stage: 'finished' })
     await group.check('small', 'markPayout', { ...run, sellerId, state: 'bounced', note })
     await group.alter('INSERT INTO state.counters VALUES ($1, 1)', [lockCounter])
