@@ -50,7 +50,12 @@ export function purchases(sources: Sources): Subject {
           groups.map(([one]) => one.record),
           sources,
         )
-        const payment = payments[place] ?? null
+        const payment =
+          payments[place] ??
+          ofSetAside(
+            usual.record,
+            groups.map(([one]) => one.record),
+          )
         const paid = await paymentOf({ id, ...usual.record, payment }, sources)
         if (paid === undefined) looks.push({ key: id, differences: [], counts: { unread: 1 } })
         else {
@@ -68,6 +73,15 @@ export function purchases(sources: Sources): Subject {
 function mayHaveLost({ key, differences, books }: Look): boolean {
   const isPaidTwice = books?.otherCheckouts?.some(({ payment }) => payment?.status === 'APPROVED')
   return parsePurchaseId(key) !== undefined && (differences.length > 0 || isPaidTwice === true)
+}
+
+/** The backup of a live marketplace can lack the mock's payments, on which no money depends. */
+function ofSetAside(
+  { purchase, refunds }: Recorded,
+  groups: readonly GroupBooks[],
+): Paid['payment'] {
+  const isSetAside = ordersIn({ groups }).some(({ mode }) => mode === 'set_aside')
+  return purchase && !purchase.checkout && isSetAside ? paymentAsRecorded(purchase, refunds) : null
 }
 
 /** `payment`: what the mock has. Undefined: it may be paid at Stripe, which cannot be read. */

@@ -35,11 +35,12 @@ export async function backup(
   { isCopiedElsewhere = false } = {},
 ): Promise<void> {
   const startedAtMs = performance.now()
-  const lacksLedger = await mustLeaveOutLedger(cluster)
+  const withoutLedgerAt = (await mustLeaveOutLedger(cluster)) ? 0 : undefined
   const written = await fromAnyMember((failures) =>
-    intoFile(path, (writer) => copyAll(cluster, writer, { failures, lacksLedger })),
+    intoFile(path, (writer) => copyAll(cluster, writer, { failures, withoutLedgerAt })),
   )
-  if (lacksLedger) say(`The mock payment service is down, so ${path} lacks its test payments.`)
+  if (withoutLedgerAt === 0)
+    say(`The mock payment service is down, so ${path} lacks its test payments.`)
   const isWithData = !isCopiedElsewhere && (await isOnDataDisk(cluster, path))
   for (const problem of await recordBackup(cluster, written, { isWithData })) say(problem)
   for (const problem of await checkRoomForNext(path, written.sizeBytes)) say(problem)
@@ -73,13 +74,17 @@ export async function intoFile<Result>(
   }
 }
 
-export type CopyAttempt = { readonly failures: Failures; readonly lacksLedger: boolean }
+export type CopyAttempt = {
+  readonly failures: Failures
+  /** If the backup is to have no payments of the mock: the ledger's position in its header. */
+  readonly withoutLedgerAt: number | undefined
+}
 
 /** One attempt of fromAnyMember(). Resolves with how long writes have waited. */
 export async function copyAll(
   cluster: Cluster,
   writer: BackupWriter,
-  { failures, lacksLedger }: CopyAttempt,
+  { failures, withoutLedgerAt }: CopyAttempt,
 ): Promise<number> {
   // Copies of an empty or foreign part would push the good backups out of the store.
   await refuseMisfits(cluster)
@@ -96,8 +101,8 @@ export async function copyAll(
       failures,
       ledger: {
         open: async (timeoutMs) =>
-          lacksLedger
-            ? { payments: [], records: 0 }
+          withoutLedgerAt !== undefined
+            ? { payments: [], records: withoutLedgerAt }
             : await ledger.openOnDisk(writer.scratchPath(), timeoutMs),
       },
     })

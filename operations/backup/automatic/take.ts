@@ -67,9 +67,9 @@ export async function takeBackup(
   process.once('exit', removeAtExit)
   try {
     const place = await withParts(cluster, (parts) => placeOfBackup(parts, job))
-    const { serial, head, lacksLedger = false } = place
+    const { serial, head, withoutLedgerAt } = place
     const { totals, sizeBytes } = await fromAnyMember((failures) =>
-      copyInto(path, { cluster, signal }, { failures, lacksLedger }),
+      copyInto(path, { cluster, signal }, { failures, withoutLedgerAt }),
     )
     const { header, lineage } = await validateOwn(path, signal)
     const { takenAt } = header

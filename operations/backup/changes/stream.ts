@@ -12,8 +12,8 @@ export type Destination = { readonly store: BackupStore; readonly marketplace: s
 
 export type Place = {
   readonly serial: number
-  /** The backup must have no payments of the mock. They follow as changes once it is back. */
-  readonly lacksLedger?: boolean
+  /** If the backup must do without the mock: the position from which the changes have its ledger. */
+  readonly withoutLedgerAt?: number | undefined
   /** If the backup begins a stream. It is for beginStream(). */
   readonly head?: Omit<Head, 'file' | 'atMs'>
 }
@@ -24,15 +24,12 @@ export async function placeOfBackup(parts: Parts, destination: Destination): Pro
   const survey = await surveyAgainst(highest, parts).catch(unlessUpgrading)
   if (survey === undefined) return { serial: highest + 1 }
   const { serial, positions, ledgerMark } = await parts.cut()
-  const { lacksLedger } = survey
-  // The stream would never bring the payments that it has passed already.
-  const rewinds = lacksLedger && positions.ledger !== 0
   const isStale = survey.waitedMs === 0 && Date.now() - (survey.head?.atMs ?? 0) > QUIET_MAX_MS
-  if (survey.canGoOn && !isStale && !rewinds) return { serial, lacksLedger }
+  const withoutLedgerAt = survey.lacksLedger ? positions.ledger : undefined
+  if (survey.canGoOn && !isStale) return { serial, withoutLedgerAt }
   const machine = survey.head?.machine ?? ''
   const head = { stream: serial, serial, positions, ledgerMark, machine, isBroken: false }
-  const rewound = rewinds && { positions: { ...positions, ledger: 0 }, ledgerMark: '' }
-  return { serial, lacksLedger, head: { ...head, ...rewound } }
+  return { serial, withoutLedgerAt, head }
 }
 
 /** Call it once the backup is stored. Resolves with a sentence if the groups have not heard of it. */

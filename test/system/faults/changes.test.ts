@@ -31,13 +31,14 @@ import { halfPurchases } from './backups.ts'
 
 const folder = folderForAll()
 const storePath = join(folder, 'store')
+const keyPath = join(folder, 'key')
 const store = openFolderStore(storePath)
 let key: OperatorKey
 let cluster: TestCluster
 
 beforeAll(async () => {
   mkdirSync(storePath)
-  key = await createKeyFile(join(folder, 'key'))
+  key = await createKeyFile(keyPath)
   cluster = await startCluster({
     flags: ['--customers', '3', '--products', '3', '--sellers', '1', '--buyers', '2'],
     environment: { ARGON2_MEMORY_KIB: '1024', BACKUP_DIR: storePath, BACKUP_KEY: key.setting },
@@ -252,24 +253,27 @@ it('begin anew above all that the store has if the data was rolled back', async 
   await expectNewStream(serial)
 })
 
-it('and backups of a live marketplace go on without the mock, whose payments follow later', async () => {
+it('and backups of a live marketplace go on without the mock, and can be restored', async () => {
   await trade(20)
   await untilSaved()
-  const stored = Number(lastOf(lastOf(await pieces()).cuts).positions.ledger)
-  expect(stored).toBeGreaterThan(0)
-  expect(cluster.agora(['go-live'], { PAYMENT_PROVIDER: 'pickup' })).toMatchObject({ status: 0 })
+  const environment = { PAYMENT_PROVIDER: 'pickup' }
+  const { status, stdout, stderr } = cluster.agora(['go-live'], { environment })
+  expect(status, stdout + stderr).toBe(0)
+  const { serial } = await newest()
   cluster.signal('payment', 'SIGSTOP')
   try {
-    await until(await signUp(), 'the account follows the backup')
-    const { serial } = await newest()
+    await until(await signUp(), 'an account follows the old backup')
     expect(await cluster.agoraMeanwhile(['backup', '--now'])).toMatchObject({ status: 0 })
-    await expectNewStream(serial)
+    expect((await newest()).serial).toBeGreaterThan(serial)
+    await until(await signUp(), 'an account follows the new backup')
     const byHand = await cluster.agoraMeanwhile(['backup', join(folder, 'by-hand.gz')])
     expect(byHand).toMatchObject({ status: 0, stderr: expect.stringContaining('test payments') })
   } finally {
     cluster.signal('payment', 'SIGCONT')
   }
-  const payments = async () =>
-    (await pieces()).flatMap(({ changes }) => changes).filter(({ part }) => part === 'ledger')
-  await until(async () => (await payments()).length >= stored, 'all payments are stored')
+  const rehearsal = await cluster.agoraMeanwhile(['restore', '--key', keyPath, '--rehearse'])
+  const dataDir = `${cluster.directory.path}-rehearsal`
+  await cluster.agoraMeanwhile(['down', '--purge', '--data-dir', dataDir])
+  rmSync(dataDir, { recursive: true, force: true })
+  expect(rehearsal.status, rehearsal.stdout + rehearsal.stderr).toBe(0)
 })
