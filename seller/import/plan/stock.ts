@@ -83,7 +83,8 @@ export function recountOf(
   const lowered = (isSameFile && mayGiveBack && latest.lowered) || 0
   // Only the open orders have made it a lower count, so without them it must be asked about again.
   const mayRaise = subtractedBy(latest) > (latest?.lowered ?? Infinity)
-  const reopens = mayRaise && subtracts === false && !options.isNewCount && !options.countsAgain
+  const isUnconfirmed = !(options.countsAgain || (options.isNewCount ?? !isSameFile))
+  const reopens = mayRaise && subtracts === false && isUnconfirmed
   if (latest && (reopens || (lowered > 0 && options.isNewCount === false))) {
     const isOpen = options.isNewCount === undefined
     const old = { ...latest, needed: undefined, isSubtracted: undefined }

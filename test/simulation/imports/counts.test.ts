@@ -87,10 +87,25 @@ describe('another file with the same quantity [I23]', () => {
   it('that has no open orders in it can still be called new', async () => {
     const shop = await withLowerRest()
     const keeps = { subtractsOpenUnits: false }
-    expect(await stockAfter(shop, weekly('4.60'), keeps)).toEqual([9, true])
+    expect(await stockAfter(shop, weekly('4.50'), keeps)).toEqual([9, true])
     const answers = { ...keeps, isNewCount: true }
-    expect(await stockAfter(shop, weekly('4.60'), answers)).toEqual([11, false])
+    expect(await stockAfter(shop, weekly('4.50'), answers)).toEqual([11, false])
   })
+
+  it.each([
+    [-8, {}, 0, true],
+    [22, {}, 11, false],
+    [0, { isNewCount: false }, 9, false],
+  ])(
+    'after a change of %i, a third file with %j leaves %i',
+    async (change, answer, ...expected) => {
+      const shop = await withLowerRest()
+      if (change < 0) await ship(shop, -change)
+      if (change > 0) await shop.changeByHand(change)
+      const answers = { subtractsOpenUnits: false, ...answer }
+      expect(await stockAfter(shop, weekly('4.60'), answers)).toEqual(expected)
+    },
+  )
 
   it('is a difference without an update', async () => {
     const own = (await afterWeek()).catalogue()
