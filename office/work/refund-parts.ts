@@ -65,6 +65,8 @@ export async function refundInParts(refunding: Refunding): Promise<RefundBody> {
   const orders = all
     .toReversed()
     .filter((order) => !order.isUntracked && !isEmpty(partOf(named, [order])))
+  const withoutOrder = { ...partOf(named, orders, false), restock: wanted.restock }
+  await awaitWriteOffs(call.office, withoutOrder, call.withDeadline().deadline)
   if (orders.length === 0) return await refundWithoutOrder(refunding, wanted)
   const isOnePart = orders.length === 1 && isEmpty(partOf(named, orders, false))
   if (orders.length > 1) await refuseIfLacking(refunding, orders.slice(1))
@@ -149,11 +151,6 @@ async function refundWithoutOrder(
   { call, purchase, wanted, refundId, context }: Refunding,
   { lines = [], postageOf }: Pick<Wanted, 'lines' | 'postageOf'>,
 ): Promise<RefundBody> {
-  await awaitWriteOffs(
-    call.office,
-    { lines, restock: wanted.restock },
-    call.withDeadline().deadline,
-  )
   const reason = lines.length > 1 || postageOf?.length ? REASON : ''
   const opening = { refundId, purchaseId: purchase.id, lines, restock: wanted.restock, reason }
   // Somebody else may have refunded some of it since it was read.

@@ -82,8 +82,8 @@ export async function awaitWriteOffs(
   { lines, restock }: { readonly lines: OrderUnits; readonly restock: boolean },
   deadline: Deadline,
 ): Promise<void> {
-  if (restock || lines.length === 0) return
-  const ids = lines.map(({ itemId }) => itemId)
+  const ids = lines.filter(({ quantity }) => quantity > 0).map(({ itemId }) => itemId)
+  if (restock || ids.length === 0) return
   await products.getItems({ context: {}, ids, writesOffInStores: true }, { deadline })
 }
 

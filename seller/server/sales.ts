@@ -78,9 +78,7 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
           quantity,
           restock,
           from,
-          writesOffInStores: order
-            ? writesOffInStores(order, { lines, from, restock })
-            : !restock && !from,
+          writesOffInStores: order ? writesOffInStores(order, { lines, from, restock }) : !restock,
         }
         const traded = await groups.products.refundTradedSale(request, { deadline })
         return opened(tradedRefundBody(traded), traded.replayed)
