@@ -25,6 +25,8 @@ export type RunOptions = SupervisorOptions & {
   readonly getReady: (supervisor: Supervisor, stopping: AbortSignal) => Promise<boolean>
   /** Runs once they are ready, and has ended before they stop. It must not reject. */
   readonly meanwhile?: (stopping: AbortSignal) => Promise<void>
+  /** The same, but it begins as soon as they are started. */
+  readonly fromStart?: (stopping: AbortSignal) => Promise<void>
 }
 
 /** Tells other commands which processes run. `cluster` may change while they do. */
@@ -94,13 +96,16 @@ export async function runUntilStopped(options: RunOptions): Promise<number> {
   }
   renewPlace(options.directory)
   const supervisor = new Supervisor(options)
+  let early: Promise<void> | undefined
   try {
     supervisor.start(plans, options.deferred)
+    early = options.fromStart?.(stopping.signal)
     const isReady = await Promise.race([getReady(supervisor, stopping.signal), stopped])
     if (isReady) await Promise.all([stopped, options.meanwhile?.(stopping.signal)])
     return isReady ? exitCodes.ok : exitCodes.error
   } finally {
     stopping.abort()
+    await early
     say('Stopping all processes ...')
     await supervisor.stop()
     const problems = await stopOrphans(supervisor.processes(), options.directory)

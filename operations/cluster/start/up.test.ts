@@ -1,4 +1,5 @@
 import { chmodSync, chownSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { once } from 'node:events'
 import { Server } from 'node:http'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
@@ -152,5 +153,24 @@ describe('up', () => {
     await expect(run).rejects.toThrow('the disk is full')
     expect(pid).toBeDefined()
     expect(isAlive(pid ?? 0)).toBe(false)
+  })
+
+  it('does early work before the processes are ready, and ends it before they stop', async () => {
+    const directory = new ClusterDirectory(folder)
+    directory.create()
+    const steps: string[] = []
+    await runUntilStopped({
+      directory,
+      plans: [],
+      environment: () => ({}),
+      say: (text) => void (text.startsWith('Stopping') && steps.push('stop')),
+      async fromStart(signal) {
+        steps.push('begin')
+        await once(signal, 'abort')
+        steps.push('end')
+      },
+      getReady: async () => steps.push('not ready') === 0,
+    })
+    expect(steps).toEqual(['begin', 'not ready', 'end', 'stop'])
   })
 })

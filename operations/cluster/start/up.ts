@@ -31,6 +31,7 @@ import { needsReplicas, startAfterReplicas } from './replicas-first.ts'
 import type { Sites } from './sites.ts'
 import { keptBy, runUntilStopped } from './run.ts'
 import { SettingsKeeper } from './settings-keeper.ts'
+import { waitUntilReady } from '../processes/readiness.ts'
 import { runningParts, runningSupervisor } from '../processes/running.ts'
 import { ledgerNote } from '../status/misfits.ts'
 
@@ -88,6 +89,14 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
     say,
     ...keptBy(keeper, directory),
     meanwhile: (signal) => runDuties(options.duties ?? [], () => keeper.cluster, signal),
+    // Replicas take writes long before the slowest server is ready, and the store must get those.
+    async fromStart(signal) {
+      const backups = options.duties?.find(({ name }) => name === 'backups')
+      if (!backups?.isWanted(cluster)) return
+      const first = plans.filter((plan) => !needsReplicas(plan))
+      await waitUntilReady(first, { timeoutMs: options.readyTimeoutMs, signal })
+      await runDuties([backups], () => keeper.cluster, signal)
+    },
     getReady: async (supervisor, signal) => {
       say(`Starting ${plans.length} processes. Data and logs: ${directory.path}`)
       // While the processes start, this one has nothing else to do.
