@@ -207,7 +207,7 @@ describe('under up', needs(linux), () => {
         expect(code).not.toBe(0)
       }
       expect(pids()).toEqual(before)
-      expect(await succeed('status')).toMatch(/line \d+: .*COMMISSION_PERCENT/)
+      expect(await succeed('status', '--wait', '240')).toMatch(/line \d+: .*COMMISSION_PERCENT/)
       await succeed('backup', join(temporaryFolder(), 'backup.gz'))
     },
   )

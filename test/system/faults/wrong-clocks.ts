@@ -28,9 +28,13 @@ export async function openShop({ report }: TestCluster): Promise<() => Promise<n
 
 export function untilDatesAreAhead(sell: () => Promise<number[]>, aheadMs: number): Promise<void> {
   const isNear = (ms: number): boolean => Math.abs(ms - aheadMs) < 60_000
-  return until(async () => (await sell()).every(isNear), `dates are ${aheadMs} ms ahead`, {
-    pollMs: 1_000,
-  })
+  const areNear = (): Promise<boolean> =>
+    sell().then(
+      (dates) => dates.every(isNear),
+      // A purchase is overdue if the group's time leaps while it is under way.
+      (error) => (error.code === 'PURCHASE_ABANDONED' ? false : Promise.reject(error)),
+    )
+  return until(areNear, `dates are ${aheadMs} ms ahead`, { pollMs: 1_000 })
 }
 
 /** The longest deadline is 30 days away. */

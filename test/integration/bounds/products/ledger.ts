@@ -72,7 +72,7 @@ export const ledgerStory = story({
       from: '',
       to: file,
     }))
-    await group.check('small', 'noteFetch', { ...fetchOf(102), files: [file, file], moves })
+    await group.check('medium', 'noteFetch', { ...fetchOf(102), files: [file, file], moves })
     const begun = { ...fetchOf(103), files: [file, file], stage: 'begun', replaces: file }
     await group.check('small', 'noteFetch', { ...begun, moves })
     await group.check('small', 'noteFetch', { ...begun, stage: 'finished' })
