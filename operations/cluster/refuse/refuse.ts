@@ -17,7 +17,9 @@ import type { MemberAnswer, MemberReport } from '../../../replication/operator/r
 import type { Halt } from '../../../replication/replicated-log.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
+import { refusal } from '../../../roles/parts/watch.ts'
 import type { Cluster } from '../cluster.ts'
+import { misfitsOf } from '../groups/parts.ts'
 import { answerWithinMs, namesOf, withGroup } from './group.ts'
 
 type Wanted = {
@@ -36,10 +38,10 @@ const pollMs = 200
 
 /** Throws UsageError. */
 export function refuseEntry(cluster: Cluster, wanted: Wanted): Promise<ExitCode> {
-  return withGroup(cluster, wanted.group, (admin) => refuseAt(admin, wanted))
+  return withGroup(cluster, wanted.group, (admin) => refuseAt(cluster, admin, wanted))
 }
 
-async function refuseAt(admin: GroupAdmin, wanted: Wanted): Promise<ExitCode> {
+async function refuseAt(cluster: Cluster, admin: GroupAdmin, wanted: Wanted): Promise<ExitCode> {
   const { group, position } = wanted
   const answers = await admin.askAll(answerWithinMs)
   if (isRefusedAlready(answers, position)) {
@@ -58,10 +60,16 @@ async function refuseAt(admin: GroupAdmin, wanted: Wanted): Promise<ExitCode> {
     say(`  ./agora block ${group} ${type}`)
   }
   const next = await nextHalt(admin, plan)
-  if (next === undefined) say(`${group} takes writes again.`)
+  if (next === undefined) say(await outlook(cluster, group))
   else if (next === 'slow') say(`${group} is still catching up. See ./agora status.`)
   else say(`${group} has ${describeHalt(next)}\n${adviceOn(next, group)}.`)
   return exitCodes.ok
+}
+
+/** Another part may have seen the lost write. Then the servers refuse the group, or ids would repeat. */
+async function outlook(cluster: Cluster, group: string): Promise<string> {
+  const misfit = (await misfitsOf(cluster)).get(group)
+  return misfit === undefined ? `${group} takes writes again.` : refusal(misfit).message
 }
 
 /** Names what may be lost, and asks unless a flag answers. Undefined: the operator says no. */

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
+import { withParts } from '../../../operations/cluster/groups/parts.ts'
 import { planCluster } from '../../../operations/cluster/plan.ts'
 import { readStatus } from '../../../operations/cluster/status/status.ts'
 import { messageOf } from '../../../common/errors.ts'
@@ -14,6 +15,7 @@ import { removePostgresData } from '../../../platform/postgres/embedded/embedded
 import { silent as logger } from '../../../platform/testing/log.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
 import { nameOf } from '../../../replication/halt/halt.ts'
+import { within } from '../../../roles/parts/parts.ts'
 import { differences, withDatabase } from '../../../lab/torture/cluster/databases.ts'
 import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { command, type Name, statusOf } from '../../e2e/commands.ts'
@@ -165,8 +167,15 @@ it(
     const seller = await newSeller(cluster.report)
     const { item } = await seller.createItem(lamp)
     const earlier = await putUpAt('products-0', 'Lantern', 'earlier')
+    const binding = await withParts(whole(), async (parts) =>
+      parts.get('products')?.read(within(timeoutMs)),
+    )
+    const { marketplace, progress } = binding ?? expect.unreachable()
     writeFileSync(markOf('spared', 'products-2'), '')
     expect(await putUpAt('products-2', poison)).toMatchObject({ item: { name: poison } })
+    // A buyer server records this if it happens to look now.
+    const seen = { marketplace, reached: [{ part: 'products', progress: progress + 1 }] }
+    await withParts(whole(), async (parts) => parts.get('customers')?.bind(seen, within(timeoutMs)))
     const position = await halted('products-0', 'products-1')
     await loseDisk('products-2')
     await until(async () => (await reportsOf('products-2'))[0] !== undefined, 'it answers', seldom)
@@ -174,7 +183,13 @@ it(
     await expectQuestion('products', position, 'products-2')
 
     await succeed('block', 'products', 'createItem')
-    expect(await succeed('refuse', 'products', position, '--accept-loss')).not.toContain('block')
+    const said = await succeed('refuse', 'products', position, '--accept-loss')
+    expect(said).not.toContain('block')
+    expect(said).toMatch(/products group is an older copy.*salvage/)
+    // Only a test can write past the servers. That makes up for the lost item.
+    await succeed('unblock', 'products', 'createItem')
+    await putUpAt('products-1', 'Stand-in')
+    await succeed('block', 'products', 'createItem')
     await expect(putUpAt('products-1', poison)).rejects.toMatchObject(blocked)
     // After a long halt, the server fails all writes at once until it has seen the outage end.
     await eventually(async () => {
