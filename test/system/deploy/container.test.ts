@@ -9,7 +9,7 @@ import { defaultShape, localAddresses } from '../../../operations/cluster/plan.t
 import { goodCard } from '../../../operations/demo/people.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { linux, needs, program, root } from '../../../platform/testing/needs.ts'
-import { seldom, until } from '../../../platform/until.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
 import { Compose } from './container/compose.ts'
 import { inContext, readService } from './container/files.ts'
 import type { Ran } from './hosts.ts'
@@ -45,6 +45,9 @@ describe('the container', needs(linux, root, missingForImage(), program('curl'))
     expect(code, said).toBe(0)
     return said
   }
+
+  /** Docker, too, repeats a check that a busy machine has not answered in time. */
+  const untilHealthy = () => eventually(async () => void (await output(compose.checkHealth())))
 
   const curl = (...words: string[]) => compose.atHost(['curl', '-sS', '--noproxy', '*', ...words])
   const get = (...words: string[]) => output(curl('--fail-with-body', ...words))
@@ -89,7 +92,7 @@ describe('the container', needs(linux, root, missingForImage(), program('curl'))
     expect(said).toMatch(/^Added \d+ demo items/m)
     expect(said).toContain('These ports are open at 0.0.0.0, too. Without TLS')
     expect(said).not.toMatch(/Installing|Building/)
-    await output(compose.checkHealth())
+    await untilHealthy()
     const users = await output(compose.exec('ps -e -o user='))
     expect(new Set(users.trim().split('\n'))).toEqual(new Set(['node']))
     expect(await output(compose.exec('cat /proc/1/cmdline'))).not.toContain('launcher/main')
@@ -188,7 +191,7 @@ describe('the container', needs(linux, root, missingForImage(), program('curl'))
   it('listens only on loopback after a start without --listen', async () => {
     await output(compose.stop())
     await compose.up(() => ['./agora', 'up'])
-    await output(compose.checkHealth())
+    await untilHealthy()
     expect(await openPorts()).toEqual([])
     expect((await compose.exec('./agora doctor')).said).toContain('not needed on one machine')
   })
