@@ -5,6 +5,7 @@ export const releases = {
   '0.3.0': '04731d39',
   '0.4.0': '1be4dd47',
   '0.5.0': '4af8298a',
+  '0.6.0': '89b2761d',
 } as const
 
-export const latestRelease = { commit: releases['0.5.0'], dataVersion: 24 } as const
+export const latestRelease = { commit: releases['0.6.0'], dataVersion: 31 } as const
