@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import type { ShopProcess } from '../../roles/server/process.ts'
-import { RECOVERY_INTERVAL_MS } from '../purchase/timing.ts'
+import { RECOVERY_INTERVAL_MS } from '../../purchases/timing.ts'
 import { Eraser } from './erase.ts'
 
 type Turn = { readonly index: number; readonly count: number }

@@ -7,7 +7,7 @@ import { AppError, isRetryable } from '../../common/errors.ts'
 import { pause } from '../../platform/abort.ts'
 import { type Customers, unkeyedContext } from '../../roles/server/groups.ts'
 import type { ShopProcess } from '../../roles/server/process.ts'
-import { RECOVERY_INTERVAL_MS } from '../purchase/timing.ts'
+import { RECOVERY_INTERVAL_MS } from '../../purchases/timing.ts'
 
 type Group = Pick<Customers, 'checkPicturePage' | 'cleanPicture' | 'endPicturePage'>
 type Turn = { readonly index: number; readonly count: number }

@@ -9,7 +9,7 @@ import { AppError } from '../../common/errors.ts'
 import { unitsIn } from '../../common/money.ts'
 import type { Activity__Output } from '../../db-customers/api.ts'
 import type { Products } from '../../roles/server/groups.ts'
-import type { Purchase, PurchaseLine } from '../purchase/ports.ts'
+import type { Purchase, PurchaseLine } from '../../purchases/ports.ts'
 
 const lastHour = {
   purchases: 'int',

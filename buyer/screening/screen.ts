@@ -3,7 +3,7 @@ import { existsSync, watchFile } from 'node:fs'
 import type { Currency } from '../../common/money.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { RefusedFile, readText } from '../../platform/text-file.ts'
-import type { Clock, Ports } from '../purchase/ports.ts'
+import type { Clock, Ports } from '../../purchases/ports.ts'
 import { gatherFacts, type Lookups } from './facts.ts'
 import { parseRules, type Rules, RulesError } from './rules.ts'
 

@@ -1,7 +1,7 @@
 /** Tells the operator what a rule has found, with the numbers that were stored with the purchase. */
 import { plural } from '../../common/plural.ts'
 import type { Activity__Output } from '../../db-customers/api.ts'
-import type { Purchase, Screening } from '../purchase/ports.ts'
+import type { Purchase, Screening } from '../../purchases/ports.ts'
 
 const STOLEN = 'Thieves do that to find out which stolen cards work.'
 const SHARED = 'It may be a thief with many accounts, or strangers who share a network.'

@@ -1,7 +1,7 @@
 import express from 'express'
 import { expect, it } from 'vitest'
 import type { StripeSettings } from '../../integrations/stripe/config.ts'
-import type { Hint } from '../purchase/hosted/updates.ts'
+import type { Hint } from '../../purchases/hosted/updates.ts'
 import { withPaymentHints } from './payment-hints.ts'
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'

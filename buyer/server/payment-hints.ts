@@ -12,8 +12,8 @@ import {
 } from '../../integrations/stripe/webhook.ts'
 import type { HttpAppOptions } from '../../platform/http/app.ts'
 import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.ts'
-import { PAID_PARAMETER } from '../purchase/hosted/actions.ts'
-import type { PaymentWatch } from '../purchase/hosted/watch.ts'
+import { PAID_PARAMETER } from '../../purchases/hosted/actions.ts'
+import type { PaymentWatch } from '../../purchases/hosted/watch.ts'
 
 const WEBHOOK_PATH = '/webhooks/stripe'
 /** An event has a few KB. */

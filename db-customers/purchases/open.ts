@@ -1,5 +1,5 @@
 /**
- * Opens the record of a purchase. The buyer servers drive the purchase itself (buyer/purchase/), and
+ * Opens the record of a purchase. The buyer servers drive the purchase itself (purchases/), and
  * record each step here (advance.ts).
  */
 import { z } from 'zod'

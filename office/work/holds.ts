@@ -2,7 +2,7 @@
  * What an operator must know before deciding a review: where the goods would go, and which of them
  * were taken off sale since the purchase reserved them.
  */
-import type { Purchase } from '../../buyer/purchase/ports.ts'
+import type { Purchase } from '../../purchases/ports.ts'
 import { addressIn } from '../../common/orders/address.ts'
 import { readRecipients } from '../../roles/server/order-bodies.ts'
 import type { HoldBody } from '../api/bodies.ts'

@@ -1,9 +1,9 @@
 /** What the office's views and actions work with: the groups, and who is asking. */
 import { randomUUID } from 'node:crypto'
 import type { ZodType } from 'zod'
-import { connectProviders } from '../../buyer/purchase/connect.ts'
-import { lineageIn } from '../../buyer/purchase/lineage.ts'
-import type { Providers } from '../../buyer/purchase/ports.ts'
+import { connectProviders } from '../../purchases/connect.ts'
+import { lineageIn } from '../../purchases/lineage.ts'
+import type { Providers } from '../../purchases/ports.ts'
 import { type Deadline, remainingMs, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError, errorTable, type FieldProblem } from '../../common/errors.ts'
 import { openHome } from '../../integrations/consortium/http.ts'

@@ -1,6 +1,6 @@
 /** Shares the operator's refund of a purchase out among its orders. Each decides its own part. */
 import type { z } from 'zod'
-import type { Purchase } from '../../buyer/purchase/ports.ts'
+import type { Purchase } from '../../purchases/ports.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'

@@ -1,6 +1,6 @@
 /** An operator's refund of all or part of a purchase. A buyer server drives it once it is open. */
 import { createHash } from 'node:crypto'
-import type { Purchase } from '../../buyer/purchase/ports.ts'
+import type { Purchase } from '../../purchases/ports.ts'
 import { AppError } from '../../common/errors.ts'
 import { unitsIn } from '../../common/money.ts'
 import { plural } from '../../common/plural.ts'

@@ -1,5 +1,5 @@
 /** Works out the refunds whose records are lost, from the payment service and from the orders. */
-import type { Purchase } from '../../buyer/purchase/ports.ts'
+import type { Purchase } from '../../purchases/ports.ts'
 import { openUnits } from '../../common/orders/orders.ts'
 import {
   isLateWinId,

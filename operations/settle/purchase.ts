@@ -2,18 +2,18 @@
  * Settles a purchase whose record, reservations and payment are of different moments.
  *
  * They are all of one history, in which the purchase had one outcome. The part that has come
- * furthest shows it, and the others are brought there. As in buyer/purchase/drive.ts, the record
+ * furthest shows it, and the others are brought there. As in purchases/drive.ts, the record
  * comes before what cannot be undone, so this can be interrupted, and servers may run meanwhile.
  *
  * Money that was taken goes back only if the marketplace had decided so itself. Otherwise the goods
  * may have been delivered, and only a person can know.
  */
 import { randomUUID } from 'node:crypto'
-import { interrupted, leftToOperator } from '../../buyer/purchase/action.ts'
+import { interrupted, leftToOperator } from '../../purchases/action.ts'
 import { isAtPickup, modeOfPayment } from '../../common/ledger/modes.ts'
 import { usualPickupRules } from '../../common/orders/shipping.ts'
-import type { Purchase, SeenPayment, Step } from '../../buyer/purchase/ports.ts'
-import { purchaseRecords } from '../../buyer/purchase/services.ts'
+import type { Purchase, SeenPayment, Step } from '../../purchases/ports.ts'
+import { purchaseRecords } from '../../purchases/services.ts'
 import type { WantedDelivery } from '../../db-products/api.ts'
 import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
 import { newWrite, withDeadline } from '../cluster/office/calls.ts'

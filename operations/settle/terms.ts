@@ -1,5 +1,5 @@
 /** Finds out the prices and the postage of a sold purchase whose record has only those of the cart. */
-import type { Purchase, PurchaseLine, ReservedTerms } from '../../buyer/purchase/ports.ts'
+import type { Purchase, PurchaseLine, ReservedTerms } from '../../purchases/ports.ts'
 import { isAtPickup } from '../../common/ledger/modes.ts'
 import { type Postage, senderOf, sumOfPostage } from '../../common/orders/shipping.ts'
 import { type PurchaseBooks, withItemId } from '../audit/checks/books.ts'

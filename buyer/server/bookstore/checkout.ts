@@ -18,9 +18,9 @@ import {
   purchaseIdFrom,
   requireOpenCheckout,
   tagOf,
-} from '../../purchase/buy.ts'
-import type { Purchase } from '../../purchase/ports.ts'
-import { ANSWER_WITHIN_MS } from '../../purchase/timing.ts'
+} from '../../../purchases/buy.ts'
+import type { Purchase } from '../../../purchases/ports.ts'
+import { ANSWER_WITHIN_MS } from '../../../purchases/timing.ts'
 import type { BuyerOptions } from '../options.ts'
 import { postageOf } from '../purchases.ts'
 import { answer, type BookAnswer, order } from './bodies.ts'

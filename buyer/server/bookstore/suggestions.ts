@@ -1,5 +1,5 @@
 /** The books that an answer suggests. Pages print "title by author", so the seller stands in. */
-import type { Suggestion } from '../../purchase/ports.ts'
+import type { Suggestion } from '../../../purchases/ports.ts'
 import type { BookAnswer } from './bodies.ts'
 import type { Call } from './guest.ts'
 

@@ -1,5 +1,5 @@
 /** `./agora screening test`: what a file of rules would have said about past purchases. */
-import type { Purchase, Screening } from '../../../buyer/purchase/ports.ts'
+import type { Purchase, Screening } from '../../../purchases/ports.ts'
 import { gatherFacts } from '../../../buyer/screening/facts.ts'
 import { type Rules, RulesError } from '../../../buyer/screening/rules.ts'
 import { readRules } from '../../../buyer/screening/screen.ts'

@@ -1,6 +1,6 @@
 /** `./agora screening list`, `show`, `approve` and `refuse`. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Purchase } from '../../../buyer/purchase/ports.ts'
+import type { Purchase } from '../../../purchases/ports.ts'
 import { factTypes, gatherFacts, type Subject } from '../../../buyer/screening/facts.ts'
 import { whyScreened } from '../../../buyer/screening/words.ts'
 import { AppError } from '../../../common/errors.ts'

@@ -2,7 +2,7 @@
  * Bugs that are planted around the real code, one at a time. The property test must find each
  * within a limited number of runs. Otherwise it proves nothing.
  */
-import type { Ports } from '../../../buyer/purchase/ports.ts'
+import type { Ports } from '../../../purchases/ports.ts'
 import type { Card } from '../../../common/card.ts'
 import { AppError, type Outcome, succeed } from '../../../common/errors.ts'
 import type { PurchaseState } from '../../../common/purchase-states.ts'

@@ -3,11 +3,11 @@
  * and the tests use it behind Agora's back.
  */
 import { describe, expect, it } from 'vitest'
-import { drive } from '../../../buyer/purchase/drive.ts'
-import { watchPayments } from '../../../buyer/purchase/payment-trouble.ts'
-import type { Payments, Ports, Purchase } from '../../../buyer/purchase/ports.ts'
-import { driveRefund } from '../../../buyer/refunds/drive.ts'
-import { contextOf, purchaseIn } from '../../../buyer/purchase/services.ts'
+import { drive } from '../../../purchases/drive.ts'
+import { watchPayments } from '../../../purchases/payment-trouble.ts'
+import type { Payments, Ports, Purchase } from '../../../purchases/ports.ts'
+import { driveRefund } from '../../../purchases/refunds/drive.ts'
+import { contextOf, purchaseIn } from '../../../purchases/services.ts'
 import { decliningCard, usd } from '../../../operations/demo/people.ts'
 import { items } from '../../../db-products/items/tables.ts'
 import { followRefund } from '../../../roles/api/refunds.ts'

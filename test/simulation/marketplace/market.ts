@@ -3,10 +3,10 @@
  * units of it into the cart at a price of 100.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Ports } from '../../../buyer/purchase/ports.ts'
-import { reservations } from '../../../buyer/purchase/owners.ts'
-import { purchaseRecords } from '../../../buyer/purchase/services.ts'
-import { Turns } from '../../../buyer/purchase/turns.ts'
+import type { Ports } from '../../../purchases/ports.ts'
+import { reservations } from '../../../purchases/owners.ts'
+import { purchaseRecords } from '../../../purchases/services.ts'
+import { Turns } from '../../../purchases/turns.ts'
 import { assert } from '../../../common/assert.ts'
 import type { Card } from '../../../common/card.ts'
 import type { ItemId } from '../../../common/ids.ts'

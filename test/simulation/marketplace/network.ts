@@ -3,7 +3,7 @@
  * duplicated, and services cannot be reached for a while. A server dies at a chosen point: before
  * a message leaves, or before its answer is used. The promises of a dead server never settle.
  */
-import type { Clock } from '../../../buyer/purchase/ports.ts'
+import type { Clock } from '../../../purchases/ports.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError, type ErrorCode } from '../../../common/errors.ts'
 import type { Random } from '../../../common/random.ts'

@@ -1,9 +1,9 @@
 /** Purchases while a products group has no majority. */
 import { expect, it, vi } from 'vitest'
-import { createCheckout } from '../../../buyer/purchase/checkout.ts'
-import { reservations } from '../../../buyer/purchase/owners.ts'
-import { purchaseIn } from '../../../buyer/purchase/services.ts'
-import { CLAIM_SECONDS } from '../../../buyer/purchase/timing.ts'
+import { createCheckout } from '../../../purchases/checkout.ts'
+import { reservations } from '../../../purchases/owners.ts'
+import { purchaseIn } from '../../../purchases/services.ts'
+import { CLAIM_SECONDS } from '../../../purchases/timing.ts'
 import { unlessOutage } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { purchases } from '../../../db-customers/purchases/tables.ts'

@@ -2,7 +2,7 @@
  * A model of the payment service: one decision per reference, holds that can be captured, refunds,
  * and voids that refuse later charges.
  */
-import type { Payments } from '../../../buyer/purchase/ports.ts'
+import type { Payments } from '../../../purchases/ports.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import type { Money } from '../../../common/money.ts'
 import type { PaymentResult, RefundRequest } from '../../../payment-soap/client.ts'

@@ -1,9 +1,9 @@
 /** The pace of recovery, in virtual time. purchases.test.ts checks what it does. */
 import { expect, it, vi } from 'vitest'
-import type { Ports, Refund } from '../../../buyer/purchase/ports.ts'
-import { startRecovery } from '../../../buyer/purchase/recovery.ts'
-import { RECOVERY_INTERVAL_MS, RECOVERY_WORK_MS } from '../../../buyer/purchase/timing.ts'
-import type { Turns } from '../../../buyer/purchase/turns.ts'
+import type { Ports, Refund } from '../../../purchases/ports.ts'
+import { startRecovery } from '../../../purchases/recovery.ts'
+import { RECOVERY_INTERVAL_MS, RECOVERY_WORK_MS } from '../../../purchases/timing.ts'
+import type { Turns } from '../../../purchases/turns.ts'
 import { AppError } from '../../../common/errors.ts'
 import { noneQueued } from '../../../common/fair-queue.ts'
 import { seededRandom } from '../../../common/random.ts'

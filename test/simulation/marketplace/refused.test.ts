@@ -1,8 +1,8 @@
 /** The operator has refused a step of a purchase, because it halted a group. */
 import { expect, it } from 'vitest'
-import { drive } from '../../../buyer/purchase/drive.ts'
-import type { Ports } from '../../../buyer/purchase/ports.ts'
-import { purchaseIn } from '../../../buyer/purchase/services.ts'
+import { drive } from '../../../purchases/drive.ts'
+import type { Ports } from '../../../purchases/ports.ts'
+import { purchaseIn } from '../../../purchases/services.ts'
 import { AppError } from '../../../common/errors.ts'
 import { items } from '../../../db-products/items/tables.ts'
 import { tokenHash } from '../../../roles/server/sessions.ts'

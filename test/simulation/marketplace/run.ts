@@ -1,5 +1,5 @@
 /** Runs a scenario. The same scenario always gives the same run. */
-import { ANSWER_WITHIN_MS } from '../../../buyer/purchase/timing.ts'
+import { ANSWER_WITHIN_MS } from '../../../purchases/timing.ts'
 import { isOpen, isRefundOpen } from '../../../common/purchase-states.ts'
 import { purchases } from '../../../db-customers/purchases/tables.ts'
 import { refunds } from '../../../db-customers/refunds/tables.ts'

@@ -1,12 +1,8 @@
 /** The line of one server, in virtual time. The queue behind it is as long as a test says. */
 import { expect, it } from 'vitest'
-import type { Ports } from '../../../buyer/purchase/ports.ts'
-import {
-  ANSWER_WITHIN_MS,
-  JOIN_AFTER_MS,
-  LINE_WAIT_MAX_MS,
-} from '../../../buyer/purchase/timing.ts'
-import { type Permit, Turns } from '../../../buyer/purchase/turns.ts'
+import type { Ports } from '../../../purchases/ports.ts'
+import { ANSWER_WITHIN_MS, JOIN_AFTER_MS, LINE_WAIT_MAX_MS } from '../../../purchases/timing.ts'
+import { type Permit, Turns } from '../../../purchases/turns.ts'
 import { noneQueued, type Tier } from '../../../common/fair-queue.ts'
 import { seededRandom } from '../../../common/random.ts'
 import { RESPONSE_TIMEOUT_MS } from '../../../platform/http/listen.ts'

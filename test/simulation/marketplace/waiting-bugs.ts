@@ -1,5 +1,5 @@
 /** More planted bugs: in two-step payments, screening, the queue and refunds. See bugs.ts. */
-import type { Ports } from '../../../buyer/purchase/ports.ts'
+import type { Ports } from '../../../purchases/ports.ts'
 import { noneQueued, waitingIn } from '../../../common/fair-queue.ts'
 import { accounts } from '../../../db-customers/accounts/tables.ts'
 import { purchases } from '../../../db-customers/purchases/tables.ts'

@@ -2,9 +2,9 @@
  * The marketplace of one run: both groups with their real services and apply code, a model of the
  * payment service, and the ports of purchases over a network with faults.
  */
-import type { Ports } from '../../../buyer/purchase/ports.ts'
-import { reservations } from '../../../buyer/purchase/owners.ts'
-import { purchaseRecords } from '../../../buyer/purchase/services.ts'
+import type { Ports } from '../../../purchases/ports.ts'
+import { reservations } from '../../../purchases/owners.ts'
+import { purchaseRecords } from '../../../purchases/services.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import type { Currency } from '../../../common/money.ts'
 import { groupNumbers } from '../../../common/product-groups.ts'

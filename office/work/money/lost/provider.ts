@@ -1,6 +1,6 @@
 /** Asks the provider about a lost payment, and notes what has happened to its money there. */
-import { modeOfKey } from '../../../../buyer/purchase/other-mode.ts'
-import type { Providers } from '../../../../buyer/purchase/ports.ts'
+import { modeOfKey } from '../../../../purchases/other-mode.ts'
+import type { Providers } from '../../../../purchases/ports.ts'
 import { AppError } from '../../../../common/errors.ts'
 import { type Mode, modeOfPayment } from '../../../../common/ledger/modes.ts'
 import type { LostState } from '../../../../common/lost-payments.ts'

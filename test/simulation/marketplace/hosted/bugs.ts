@@ -1,5 +1,5 @@
 /** Planted bugs about payments on Stripe's page: see ../bugs.ts. */
-import type { HostedPayments, Ports } from '../../../../buyer/purchase/ports.ts'
+import type { HostedPayments, Ports } from '../../../../purchases/ports.ts'
 import { purchases } from '../../../../db-customers/purchases/tables.ts'
 import { type PlantedBug, replacing } from '../bugs.ts'
 import { hinted } from './payers.ts'

@@ -1,8 +1,8 @@
 /** The buyers on Stripe's page, and the servers that get their cancellations and Stripe's webhooks. */
-import { createCancel } from '../../../../buyer/purchase/hosted/cancel.ts'
-import { createPaymentWatch } from '../../../../buyer/purchase/hosted/watch.ts'
-import type { Ports } from '../../../../buyer/purchase/ports.ts'
-import { ANSWER_WITHIN_MS } from '../../../../buyer/purchase/timing.ts'
+import { createCancel } from '../../../../purchases/hosted/cancel.ts'
+import { createPaymentWatch } from '../../../../purchases/hosted/watch.ts'
+import type { Ports } from '../../../../purchases/ports.ts'
+import { ANSWER_WITHIN_MS } from '../../../../purchases/timing.ts'
 import { AppError, isRetryable } from '../../../../common/errors.ts'
 import type { Currency } from '../../../../common/money.ts'
 import type { CustomersCommand } from '../../../../db-customers/calls.ts'

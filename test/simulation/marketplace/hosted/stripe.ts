@@ -2,7 +2,7 @@
  * The second provider of a run: the real adapter and the real SDK, over the network of the run, with
  * the stand-in of test/stripe/ at the other end. What it says about money is from that account.
  */
-import type { HostedPayments } from '../../../../buyer/purchase/ports.ts'
+import type { HostedPayments } from '../../../../purchases/ports.ts'
 import type { Deadline } from '../../../../common/deadline.ts'
 import type { Currency } from '../../../../common/money.ts'
 import { pick } from '../../../../common/random.ts'

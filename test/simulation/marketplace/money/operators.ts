@@ -1,5 +1,5 @@
 /** The operators of a marketplace and its bank, as far as money goes: see plan.ts. */
-import { withRetry } from '../../../../buyer/purchase/retry.ts'
+import { withRetry } from '../../../../purchases/retry.ts'
 import type { Deadline } from '../../../../common/deadline.ts'
 import { AppError } from '../../../../common/errors.ts'
 import { payoutIdOf } from '../../../../common/ledger/payouts.ts'

@@ -1,5 +1,5 @@
 /** The buyers and sellers of a run, as far as deliveries and orders go: see plan.ts. */
-import { withRetry } from '../../../../buyer/purchase/retry.ts'
+import { withRetry } from '../../../../purchases/retry.ts'
 import type { Deadline } from '../../../../common/deadline.ts'
 import { AppError, isRetryable } from '../../../../common/errors.ts'
 import { senderOf } from '../../../../common/orders/shipping.ts'

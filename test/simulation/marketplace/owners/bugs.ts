@@ -1,5 +1,5 @@
 /** Bugs that are planted around the real code, one at a time. The property test must find each. */
-import type { Ports } from '../../../../buyer/purchase/ports.ts'
+import type { Ports } from '../../../../purchases/ports.ts'
 import { AppError } from '../../../../common/errors.ts'
 import { reservationIdOf } from '../../../../common/trades.ts'
 import type { PartnerOwners } from '../../../../integrations/consortium/consortium.ts'

@@ -1,5 +1,5 @@
 /** The sellers and the operator, as far as orders that are paid at pickup go: see plan.ts. */
-import { withRetry } from '../../../../buyer/purchase/retry.ts'
+import { withRetry } from '../../../../purchases/retry.ts'
 import type { Deadline } from '../../../../common/deadline.ts'
 import { AppError, isRetryable } from '../../../../common/errors.ts'
 import { groupOfNumber } from '../../../../common/product-groups.ts'

@@ -2,11 +2,11 @@
  * The parts of a marketplace with one purchase: customers, two products groups and the payments.
  * Each remembers all its moments, and can be put back to any of them by itself.
  */
-import { drive } from '../../../../buyer/purchase/drive.ts'
-import { reservations as owners } from '../../../../buyer/purchase/owners.ts'
-import type { Ports, Verdict } from '../../../../buyer/purchase/ports.ts'
-import { driveRefund, refundOrder } from '../../../../buyer/refunds/drive.ts'
-import { purchaseRecords } from '../../../../buyer/purchase/services.ts'
+import { drive } from '../../../../purchases/drive.ts'
+import { reservations as owners } from '../../../../purchases/owners.ts'
+import type { Ports, Verdict } from '../../../../purchases/ports.ts'
+import { driveRefund, refundOrder } from '../../../../purchases/refunds/drive.ts'
+import { purchaseRecords } from '../../../../purchases/services.ts'
 import type { PurchaseId } from '../../../../common/ids.ts'
 import { isOpen } from '../../../../common/purchase-states.ts'
 import { seededRandom } from '../../../../common/random.ts'

@@ -1,5 +1,5 @@
 /** Purchases as they have happened before a disaster, made by the real code. */
-import { drive } from '../../../../buyer/purchase/drive.ts'
+import { drive } from '../../../../purchases/drive.ts'
 import { assert } from '../../../../common/assert.ts'
 import { type ItemId, itemId } from '../../../../common/ids.ts'
 import { senderOf } from '../../../../common/orders/shipping.ts'
