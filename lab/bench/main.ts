@@ -5,7 +5,7 @@
 import { Command } from 'commander'
 import { broadcastBench } from './broadcast.ts'
 import { browsingBench } from './browsing/command.ts'
-import { frontPageBench } from './browsing/front-page.ts'
+import { frontPageBench } from './front-page.ts'
 import { basePortOption, benchmark, type Report, type Scope } from './benchmark.ts'
 import { positive, positives, someOf } from './command-line.ts'
 import { deskBench } from './desk/command.ts'

@@ -10,9 +10,15 @@ import { positive, positives, say, whole } from '../command-line.ts'
 import { NewCluster, type Target } from '../marketplace/cluster.ts'
 import { type ProcessorUse, readProcessorUse, totalMs, usedBetween } from '../processor-time.ts'
 import { formatRatios, machineLine, median, table } from '../report.ts'
-import { HELD_BACK, NO_ANSWER } from './connections.ts'
-import { Load, latencyOf, type Outcome, successesPerSecond, usualAfterMs } from './loads.ts'
-import { isSuccess, Shoppers } from './shoppers.ts'
+import { HELD_BACK, NO_ANSWER } from '../features/load/connections.ts'
+import {
+  Load,
+  latencyOf,
+  type Outcome,
+  successesPerSecond,
+  usualAfterMs,
+} from '../features/load/loads.ts'
+import { isSuccess, Shoppers } from '../features/load/shoppers.ts'
 
 type OverloadFlags = { readonly clients: readonly number[] } & Readonly<
   Record<'times' | 'seconds' | 'timeout' | 'warmUp' | 'repeat' | 'connections' | 'basePort', number>

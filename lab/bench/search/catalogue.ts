@@ -12,7 +12,7 @@ import { readMemoryMiB, readProcessorUse, readResidentMiB, totalMs } from '../pr
 import { machineLine, formatRatios, median, type Run, table } from '../report.ts'
 import { importCatalogue } from './import.ts'
 import { measureLargeEdits } from './large-edits.ts'
-import { measureReading } from './reading.ts'
+import { measureReading } from '../features/files.ts'
 
 type CatalogueFlags = {
   readonly items: number

@@ -13,8 +13,8 @@ import { benchmark, type Report, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
 import { searches } from '../marketplace/mixes.ts'
 import { machineLine, median, table } from '../report.ts'
-import { engines, type Find } from './engines.ts'
-import { measureRelevance, readLabels } from './relevance.ts'
+import { engines, type Find } from '../features/engines.ts'
+import { measureRelevance, readLabels } from '../relevance.ts'
 
 type SearchFlags = {
   readonly items: number

@@ -6,8 +6,8 @@ import { positive, say } from '../command-line.ts'
 import { generousLimits } from '../../../operations/cluster/generous-limits.ts'
 import { NewCluster } from '../marketplace/cluster.ts'
 import { machineLine, table } from '../report.ts'
-import { lowerPriority } from './priority.ts'
-import { runSpike, type SpikeResult } from './spike.ts'
+import { lowerPriority } from '../features/load/priority.ts'
+import { runSpike, type SpikeResult } from '../marketplace/spike.ts'
 
 type SpikeFlags = Readonly<
   Record<'purchases' | 'premiumEvery' | 'units' | 'seconds' | 'basePort', number>

@@ -7,8 +7,8 @@ import { basePortOption, benchmark, type Report, type Scope } from '../benchmark
 import { positive, say } from '../command-line.ts'
 import { NewCluster } from '../marketplace/cluster.ts'
 import { machineLine, median, sum, table } from '../report.ts'
-import { measureSpread, measureTill } from './measures.ts'
-import { Street } from './street.ts'
+import { measureSpread, measureTill } from '../marketplace/tills.ts'
+import { Street } from '../marketplace/street.ts'
 
 type Flags = Readonly<Record<'sales' | 'orders' | 'stores' | 'basePort', number>>
 

@@ -3,7 +3,7 @@
  * pull the network cable. Meanwhile the seller moves units between `own` and `online`.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type RunningStore, Street, serveOrders } from '../../bench/stores/street.ts'
+import { type RunningStore, Street, serveOrders } from '../../bench/marketplace/street.ts'
 import { AppError } from '../../../common/errors.ts'
 import { pick } from '../../../common/random.ts'
 import type { Receipt } from '../../../seller/till/view.ts'

@@ -3,7 +3,7 @@
  * queue. Each server has one turn, so that the queue fills.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { runSpike } from '../../../lab/bench/spike/spike.ts'
+import { runSpike } from '../../../lab/bench/marketplace/spike.ts'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import { kill, startAgain } from '../outages.ts'
 import { interruptionRules } from './interruptions.ts'

@@ -1,6 +1,6 @@
 /** The rules of docs/reference/rules.md about several products groups. The cluster begins with one. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { Street } from '../../../lab/bench/stores/street.ts'
+import { Street } from '../../../lab/bench/marketplace/street.ts'
 import type { BuyerClient, SearchQuery } from '../../../buyer/api.ts'
 import { groupOfItem } from '../../../common/product-groups.ts'
 import { createProductsFeed, follow } from '../../../db-products/api.ts'

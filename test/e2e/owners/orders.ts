@@ -1,6 +1,6 @@
 /** Orders cross the consortium, over REST: postage, addresses, shipments and refunds. */
 import { describe, expect, it } from 'vitest'
-import { Street } from '../../../lab/bench/stores/street.ts'
+import { Street } from '../../../lab/bench/marketplace/street.ts'
 import type { BuyerClient } from '../../../buyer/api.ts'
 import { lamp, usd } from '../../../operations/demo/people.ts'
 import { eventually, until } from '../../../platform/until.ts'

@@ -1,6 +1,6 @@
 /** Honest marketplaces trade with each other, while some of them fail. */
 import { describe, expect, it } from 'vitest'
-import { Street } from '../../../lab/bench/stores/street.ts'
+import { Street } from '../../../lab/bench/marketplace/street.ts'
 import type { BuyerClient, PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { Overview } from '../../../integrations/consortium/views.ts'

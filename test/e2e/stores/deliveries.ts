@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import type { RunningStore } from '../../../lab/bench/stores/street.ts'
+import type { RunningStore } from '../../../lab/bench/marketplace/street.ts'
 import { pickupCode } from '../../../common/orders/orders.ts'
 import { password, usd } from '../../../operations/demo/people.ts'
 import { until } from '../../../platform/until.ts'

@@ -1,7 +1,7 @@
 /** The way of online orders through the stores. */
 import { expect, it } from 'vitest'
-import { measureSpread } from '../../../lab/bench/stores/measures.ts'
-import type { RunningStore } from '../../../lab/bench/stores/street.ts'
+import { measureSpread } from '../../../lab/bench/marketplace/tills.ts'
+import type { RunningStore } from '../../../lab/bench/marketplace/street.ts'
 import type { OrderAction } from '../../../seller/till/till.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
 import type { Town } from './town.ts'

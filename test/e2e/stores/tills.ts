@@ -2,7 +2,7 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { measureTill } from '../../../lab/bench/stores/measures.ts'
+import { measureTill } from '../../../lab/bench/marketplace/tills.ts'
 import { eventually } from '../../../platform/until.ts'
 import { clientFor, send } from '../../../seller/till/link.ts'
 import type { Till } from '../../../seller/till/till.ts'

@@ -1,5 +1,5 @@
 /** What the tests of stores share: a cluster, and for each test a seller with one item. */
-import { Street } from '../../../lab/bench/stores/street.ts'
+import { Street } from '../../../lab/bench/marketplace/street.ts'
 import type { DeliveryRequest } from '../../../buyer/api.ts'
 import type { StoreOrderBody } from '../../../common/stores.ts'
 import { seldom, until } from '../../../platform/until.ts'

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
-import { startChromium } from '../../../lab/bench/browsing/chromium.ts'
+import { startChromium } from '../../../lab/bench/chromium.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 
 const desktop = { width: 1280, height: 900 }

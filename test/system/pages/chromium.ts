@@ -1,5 +1,5 @@
 /** What the tests of pages need. */
-import { executablePath } from '../../../lab/bench/browsing/chromium.ts'
+import { executablePath } from '../../../lab/bench/chromium.ts'
 import { need } from '../../../platform/testing/needs.ts'
 
 export const browser = need('chromium, or its path in CHROMIUM', executablePath !== undefined)

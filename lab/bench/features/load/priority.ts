@@ -5,7 +5,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Counted, pidsOf } from '../processor-time.ts'
+import { type Counted, pidsOf } from '../../processor-time.ts'
 
 const nice = constants.priority.PRIORITY_BELOW_NORMAL
 /** Linux lets an ordinary user change one autogroup in 100 ms. */

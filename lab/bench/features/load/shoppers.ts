@@ -3,12 +3,12 @@
  * mix, and waits for no other. It comes from any of the clients, which honour Retry-After.
  */
 import { randomUUID } from 'node:crypto'
-import { createBuyerClient } from '../../../buyer/api.ts'
-import { pick, seededRandom } from '../../../common/random.ts'
-import { goodCard, signUp } from '../../../operations/demo/people.ts'
-import type { ItemBody } from '../../../roles/api/bodies.ts'
-import { pathWithQuery } from '../../../roles/api/http-client.ts'
-import { searches } from '../marketplace/mixes.ts'
+import { createBuyerClient } from '../../../../buyer/api.ts'
+import { pick, seededRandom } from '../../../../common/random.ts'
+import { goodCard, signUp } from '../../../../operations/demo/people.ts'
+import type { ItemBody } from '../../../../roles/api/bodies.ts'
+import { pathWithQuery } from '../../../../roles/api/http-client.ts'
+import { searches } from '../../marketplace/mixes.ts'
 import { Connections, HELD_BACK, type OnAnswer } from './connections.ts'
 
 /** More than can have a write under way at once. */

@@ -1,6 +1,6 @@
 /** Offers calls in a closed loop or at fixed rates, and works out what became of them. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { summarise } from '../measure.ts'
+import { summarise } from '../../measure.ts'
 import { HELD_BACK, NO_ANSWER, type OnAnswer } from './connections.ts'
 import { isSuccess } from './shoppers.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { shapes } from './files.ts'
-import { measureReading } from './reading.ts'
+import { shapes } from './file-shapes.ts'
+import { measureReading } from './files.ts'
 
 it('handles all rows of each shape, and reports a ratio for it', async () => {
   const { paragraphs } = await measureReading(

@@ -10,7 +10,7 @@ import { readCatalogue } from '../../../seller/import/read/read.ts'
 import type { Report } from '../benchmark.ts'
 import { say } from '../command-line.ts'
 import { formatRatios, machineLine, median, table } from '../report.ts'
-import { fileOf, type Shape, shapes } from './files.ts'
+import { fileOf, type Shape, shapes } from './file-shapes.ts'
 
 const FACTOR = 10
 const options = {
