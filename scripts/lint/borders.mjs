@@ -161,6 +161,14 @@ export const mayImport = {
   scripts: ['platform/testing'],
 }
 
+/**
+ * What a folder may also name in `import type`. An operation's declaration holds its handler, so a
+ * client takes the types of its calls from code that it must never load.
+ */
+export const mayImportTypes = {
+  'web/office': ['office'],
+}
+
 /** These only gather folders. Each folder in them has its own row above. */
 export const gathering = ['integrations', 'operations', 'lab']
 

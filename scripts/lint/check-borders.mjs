@@ -11,12 +11,13 @@ const tables = 'scripts/lint/borders.mjs'
 /**
  * @type {{
  *   mayImport: Record<string, string[]>,
+ *   mayImportTypes: Record<string, string[]>,
  *   gathering: string[],
  *   floors: Record<string, string[]>,
  *   neverImports: { from: string[], to: string[] }[],
  * }}
  */
-const { mayImport, gathering, floors, neverImports } = await import(
+const { mayImport, mayImportTypes, gathering, floors, neverImports } = await import(
   pathToFileURL(join(root, tables)).href
 )
 
@@ -48,9 +49,20 @@ function sourcesIn(folder) {
   })
 }
 
-/** Also those of types, and those that are loaded later. @type {(file: string) => string[]} */
+/** A statement that leaves nothing in the compiled code, unlike `import { type A }`. */
+const typeImport = /^(?:import|export) type [^'"]*from ['"](\.\.?\/[^'"]+)['"]/gm
+
+/**
+ * Also those that are loaded later, and those of types unless `mayImportTypes` allows them.
+ * @type {(file: string) => string[]}
+ */
 function importsOf(file) {
-  const text = readFileSync(join(root, file), 'utf8')
+  const free = Object.entries(mayImportTypes).flatMap(([from, to]) =>
+    isIn(file, [from]) ? to : [],
+  )
+  const text = readFileSync(join(root, file), 'utf8').replace(typeImport, (statement, path) =>
+    isIn(posix.join(posix.dirname(file), path), free) ? '' : statement,
+  )
   const found = text.matchAll(/\b(?:from|import)[\s(]+['"](\.\.?\/[^'"]+)['"]/g)
   return [...found].map(([, path]) => posix.join(posix.dirname(file), path))
 }

@@ -54,6 +54,17 @@ it('refuses imports across a border, of whatever form', () => {
   )
 })
 
+it('lets a folder import only the types of what the table of types names', () => {
+  const imports: Import[] = [
+    ['web/office/a.ts', 'office/work/items.ts', 'import type {\n  A,\n} from PATH'],
+    ['web/office/b.ts', 'office/work/items.ts', 'import { type A } from PATH'],
+    ['web/shop/c.ts', 'office/work/items.ts', 'import type { A } from PATH'],
+  ]
+  expect(check(imports)).toEqual(
+    imports.slice(1).map(([file, to]) => `${file} may not import ${to}. See ${tables}.`),
+  )
+})
+
 it('refuses product code that imports test code, whatever the table says', () => {
   const imports: Import[] = [
     ['lab/torture/run.ts', 'test/e2e/people.ts'],
