@@ -7,11 +7,13 @@ import { AppError } from '../common/errors.ts'
 import type { Tier } from '../common/fair-queue.ts'
 import type { Mode } from '../common/ledger/modes.ts'
 import type { BuyerDetails } from '../common/orders/buyer-details.ts'
-import { CHECKOUT_CLOSED, isReal } from '../common/payment-state.ts'
+import { CHECKOUT_CLOSED, isReal, type PaymentMode } from '../common/payment-state.ts'
 import { deriveKey, signText } from '../platform/secrets/cluster-key.ts'
 import type { Idempotency } from '../platform/http/idempotency.ts'
 import { beginWaiting, delayMsOf } from '../platform/http/limits.ts'
 import { clientAddressOf } from '../platform/http/rate-limit.ts'
+import type { StripeConfig } from '../integrations/stripe/config.ts'
+import type { ShopConfig } from '../roles/config.ts'
 import { TaskQueue } from '../roles/server/accounts/task-queue.ts'
 import {
   type Customers,
@@ -19,7 +21,6 @@ import {
   writeContext,
   writeOnce,
 } from '../roles/server/groups.ts'
-import type { BuyerConfig } from '../buyer/config.ts'
 import { FailureLimit } from './failure-limit.ts'
 import { type ShopAddresses, shopOriginFor } from './hosted/return-url.ts'
 import { requireBoughtCart } from './same-cart.ts'
@@ -63,11 +64,21 @@ export type Order = {
 /** Throws RATE_LIMITED, OVERLOADED, the error of an outage, and why the purchase was not opened. */
 export type Buy = (order: Order) => Promise<CheckoutAnswer>
 
+/** For a payment page: how long a buyer has to pay, and how many units a new buyer may hold. */
+type UnpaidLimits = { readonly limitSeconds: number; readonly unitsMax: number }
+
+/** The settings of a buyer server that a purchase needs. */
+type BuySettings = ShopAddresses &
+  Pick<ShopConfig, 'rateLimits' | 'clusterSecret'> &
+  Pick<StripeConfig, 'paymentProvider'> & {
+    readonly paymentMode: PaymentMode | undefined
+    readonly unpaid: UnpaidLimits
+  }
+
 export type BuyOptions = {
   readonly customers: Customers
   readonly checkout: Checkout
-  readonly config: ShopAddresses &
-    Pick<BuyerConfig, 'rateLimits' | 'clusterSecret' | 'paymentProvider' | 'paymentMode' | 'unpaid'>
+  readonly config: BuySettings
   /** Names this server in claims. */
   readonly serverName: string
 }
@@ -135,7 +146,7 @@ async function buyerOf(
 
 function paymentOf(
   { request, card, paysAtPickup }: Order,
-  config: BuyOptions['config'],
+  config: BuySettings,
 ): Opening['paidWith'] {
   if (card) return { cardLast4: card.number.slice(-4), cardTag: tagOf(card, config.clusterSecret) }
   if (paysAtPickup) return { mode: isReal(config.paymentMode) ? 'live' : 'test' }
@@ -143,7 +154,7 @@ function paymentOf(
   return { provider: config.paymentProvider, shop, ...config.unpaid }
 }
 
-export function requireOpenCheckout(config: Pick<BuyerConfig, 'paymentProvider'>): void {
+export function requireOpenCheckout(config: Pick<BuySettings, 'paymentProvider'>): void {
   if (config.paymentProvider !== 'none') return
   throw new AppError('CHECKOUT_CLOSED', { message: CHECKOUT_CLOSED })
 }
@@ -165,7 +176,7 @@ type Opening = {
   readonly paidWith:
     | { readonly cardLast4: string; readonly cardTag: string }
     | { readonly mode: Mode }
-    | ({ readonly provider: string; readonly shop: string } & BuyerConfig['unpaid'])
+    | ({ readonly provider: string; readonly shop: string } & UnpaidLimits)
   readonly address: string
   readonly claimedBy: string
 }

@@ -4,8 +4,8 @@
  */
 import type { Request } from 'express'
 import { AddressLimiter } from '../platform/http/rate-limit.ts'
+import type { ShopConfig } from '../roles/config.ts'
 import { AttemptCounter } from '../roles/server/attempt-limits.ts'
-import type { BuyerConfig } from '../buyer/config.ts'
 import type { Purchase } from './ports.ts'
 
 /** Strangers share addresses. So each buyer may fail this often, whatever the others have done. */
@@ -17,7 +17,7 @@ export class FailureLimit {
   /** By buyer. Many who share an address may be too late for the same item, each of them once. */
   readonly #tooLate: AddressLimiter
 
-  constructor({ failedPurchasesPerWindow: limit, windowSeconds }: BuyerConfig['rateLimits']) {
+  constructor({ failedPurchasesPerWindow: limit, windowSeconds }: ShopConfig['rateLimits']) {
     const refusal = 'Too many of your purchases have failed'
     const own = Math.min(limit, OWN_FAILURES_MAX) || OWN_FAILURES_MAX
     this.#ofAddress = new AttemptCounter(limit, windowSeconds, refusal)

@@ -1,11 +1,12 @@
 /** Where the provider sends a buyer afterwards: to the shop's page of the purchase. */
 import type { Request } from 'express'
-import type { ProcessConfig } from '../../platform/config.ts'
+import type { ListenAddress } from '../../platform/http/listen.ts'
+import type { ShopConfig } from '../../roles/config.ts'
 import { originLists } from '../../roles/server/site/site.ts'
-import type { BuyerConfig } from '../../buyer/config.ts'
 
-export type ShopAddresses = Pick<ProcessConfig, 'tls'> &
-  Pick<BuyerConfig, 'siteUrls' | 'buyerServers'>
+export type ShopAddresses = Pick<ShopConfig, 'tls' | 'siteUrls'> & {
+  readonly buyerServers: readonly ListenAddress[]
+}
 
 /**
  * The login of a browser belongs to the origin of its page, whichever server it has called. Headers

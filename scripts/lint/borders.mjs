@@ -69,14 +69,7 @@ export const mayImport = {
   roles: [...base, ...databases],
   'integrations/consortium': [...base, 'db-products/api', 'roles'],
   'integrations/mail': [...base, ...databases, 'roles'],
-  purchases: [
-    ...base,
-    ...databases,
-    ...payments,
-    'roles',
-    'integrations/consortium',
-    'buyer/config',
-  ],
+  purchases: [...base, ...databases, ...payments, 'roles', 'integrations/consortium'],
   seller: [...base, ...databases, 'roles'],
   buyer: [
     ...base,
