@@ -7,13 +7,10 @@ const WITHIN_MS = 10_000
 
 export function lineageIn(customers: Pick<CustomersClient, 'getLineage'>): ReadLineage {
   return async (deadline = { atUnixMs: Date.now() + WITHIN_MS }) => {
-    const options = { deadline: { ...deadline, waitsForUpgrade: false } } as const
     try {
-      return await customers.getLineage({ context: {} }, options)
+      return await customers.getLineage({ context: {} }, { deadline })
     } catch (cause) {
       if (!(cause instanceof AppError)) throw cause
-      // The replicas still run 0.5.0.
-      if (cause.details.awaitsUpgrade === true) return undefined
       // To the caller it is a payment call, which must be repeated.
       throw new AppError('PAYMENT_UNAVAILABLE', { definite: false, message: cause.message, cause })
     }

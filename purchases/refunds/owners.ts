@@ -50,7 +50,7 @@ export function refundsAt({
     async listDueRefunds(limit, deadline) {
       const listIn = async (group: ProductGroup): Promise<ListedRefund[]> => {
         // A local read does not wake an idle group, but cannot show that a silent one is back.
-        const request = { context: { local: !silence.has(group) }, limit, takesDecisions: true }
+        const request = { context: { local: !silence.has(group) }, limit }
         const list = group.listOrdersToRefund(request, { deadline })
         try {
           const { json, refunds } = await (silence.has(group) ? silence.watch(group, list) : list)
