@@ -8,25 +8,26 @@ import type { Tier } from '../common/fair-queue.ts'
 import type { Mode } from '../common/ledger/modes.ts'
 import type { BuyerDetails } from '../common/orders/buyer-details.ts'
 import { CHECKOUT_CLOSED, isReal, type PaymentMode } from '../common/payment-state.ts'
-import { deriveKey, signText } from '../platform/secrets/cluster-key.ts'
+import type { StripeConfig } from '../integrations/stripe/config.ts'
 import type { Idempotency } from '../platform/http/idempotency.ts'
 import { beginWaiting, delayMsOf } from '../platform/http/limits.ts'
-import { clientAddressOf } from '../platform/http/rate-limit.ts'
-import type { StripeConfig } from '../integrations/stripe/config.ts'
+import type { ListenAddress } from '../platform/http/listen.ts'
+import { AddressLimiter, clientAddressOf } from '../platform/http/rate-limit.ts'
+import { deriveKey, signText } from '../platform/secrets/cluster-key.ts'
 import type { ShopConfig } from '../roles/config.ts'
 import { TaskQueue } from '../roles/server/accounts/task-queue.ts'
+import { AttemptCounter } from '../roles/server/attempt-limits.ts'
 import {
   type Customers,
   type WriteContext,
   writeContext,
   writeOnce,
 } from '../roles/server/groups.ts'
-import { FailureLimit } from './failure-limit.ts'
-import { type ShopAddresses, shopOriginFor } from './hosted/return-url.ts'
-import { requireBoughtCart } from './same-cart.ts'
+import { originLists } from '../roles/server/site/site.ts'
 import type { Checkout, CheckoutAnswer } from './checkout.ts'
 import type { Purchase } from './ports.ts'
 import { createRepeatCheck } from './repeats.ts'
+import { requireBoughtCart } from './same-cart.ts'
 import { purchaseIn } from './services.ts'
 import { CLAIM_SECONDS } from './timing.ts'
 
@@ -144,6 +145,11 @@ async function buyerOf(
   }
 }
 
+export function requireOpenCheckout(config: Pick<BuySettings, 'paymentProvider'>): void {
+  if (config.paymentProvider !== 'none') return
+  throw new AppError('CHECKOUT_CLOSED', { message: CHECKOUT_CLOSED })
+}
+
 function paymentOf(
   { request, card, paysAtPickup }: Order,
   config: BuySettings,
@@ -154,17 +160,35 @@ function paymentOf(
   return { provider: config.paymentProvider, shop, ...config.unpaid }
 }
 
-export function requireOpenCheckout(config: Pick<BuySettings, 'paymentProvider'>): void {
-  if (config.paymentProvider !== 'none') return
-  throw new AppError('CHECKOUT_CLOSED', { message: CHECKOUT_CLOSED })
-}
-
 /**
  * Tells cards apart for screening: the last four digits, and 12 bits of a keyed hash. That is too
  * little to find the number from it, even with the key.
  */
 export function tagOf({ number }: Pick<Card, 'number'>, secret: string): string {
   return number.slice(-4) + signText(deriveKey(secret, 'fingerprint'), `card ${number}`).slice(0, 2)
+}
+
+export type ShopAddresses = Pick<ShopConfig, 'tls' | 'siteUrls'> & {
+  readonly buyerServers: readonly ListenAddress[]
+}
+
+/**
+ * The origin of the shop to which the provider sends the buyer back after paying.
+ *
+ * The login of a browser belongs to the origin of its page, whichever server it has called. Headers
+ * only choose among our own origins. Otherwise anybody could make a payment page in the shop's name
+ * that leads on to another site.
+ */
+export function shopOriginFor(request: Request, config: ShopAddresses): string {
+  const { buyer: published } = config.siteUrls
+  const ofServers = originLists(config, config.buyerServers).flat()
+  const preferred = published.length > 0 ? published : ofServers
+  return (
+    [...published, ...ofServers].find((origin) => origin === request.get('Origin')) ??
+    preferred.find((origin) => new URL(origin).host === request.host?.toLowerCase()) ??
+    preferred[0] ??
+    ''
+  )
 }
 
 type Opening = {
@@ -179,32 +203,6 @@ type Opening = {
     | ({ readonly provider: string; readonly shop: string } & UnpaidLimits)
   readonly address: string
   readonly claimedBy: string
-}
-
-/** Derived from the key, so that every repeat, at any server, is the same purchase and charge. */
-export function purchaseIdFrom(idempotency: Idempotency): string {
-  return `p${idempotency.requestIdFor('purchase').slice(0, 22)}`
-}
-
-/** The purchase that an earlier request with this key has opened. */
-export async function findOpened(
-  customers: Customers,
-  idempotency: Idempotency,
-  deadline: RequestDeadline,
-): Promise<Purchase | undefined> {
-  const request = { context: {}, purchaseId: purchaseIdFrom(idempotency), buyerId: 0 }
-  try {
-    return purchaseIn(await customers.getPurchase(request, { deadline }))
-  } catch (error) {
-    if (error instanceof AppError && error.code === 'PURCHASE_NOT_FOUND') return undefined
-    throw error
-  }
-}
-
-/** The group has one code for another purchase of these lines, whether it is open or completed. */
-function namedForClients(error: unknown): unknown {
-  if (!(error instanceof AppError) || error.details.completed !== true) return error
-  return new AppError('ALREADY_BOUGHT', { message: error.message, details: error.details })
 }
 
 /** Opens a purchase of the session's cart, or finds the one that an earlier request has opened. */
@@ -261,3 +259,77 @@ async function openOnce(
   if (opened.replayed) await requireSameCart({ wasOpened: true })
   return opened
 }
+
+/** The group has one code for another purchase of these lines, whether it is open or completed. */
+function namedForClients(error: unknown): unknown {
+  if (!(error instanceof AppError) || error.details.completed !== true) return error
+  return new AppError('ALREADY_BOUGHT', { message: error.message, details: error.details })
+}
+
+/** Derived from the key, so that every repeat, at any server, is the same purchase and charge. */
+export function purchaseIdFrom(idempotency: Idempotency): string {
+  return `p${idempotency.requestIdFor('purchase').slice(0, 22)}`
+}
+
+/** The purchase that an earlier request with this key has opened. */
+export async function findOpened(
+  customers: Customers,
+  idempotency: Idempotency,
+  deadline: RequestDeadline,
+): Promise<Purchase | undefined> {
+  const request = { context: {}, purchaseId: purchaseIdFrom(idempotency), buyerId: 0 }
+  try {
+    return purchaseIn(await customers.getPurchase(request, { deadline }))
+  } catch (error) {
+    if (error instanceof AppError && error.code === 'PURCHASE_NOT_FOUND') return undefined
+    throw error
+  }
+}
+
+/** Strangers share addresses. So each buyer may fail this often, whatever the others have done. */
+const OWN_FAILURES_MAX = 5
+
+/**
+ * The limit on purchases that fail (L9). Each of them costs a charge and leaves its record behind
+ * for good, but nobody pays. Each server counts by itself, in memory.
+ */
+class FailureLimit {
+  readonly #ofAddress: AttemptCounter
+  readonly #ofBuyer: AddressLimiter
+  /** By buyer. Many who share an address may be too late for the same item, each of them once. */
+  readonly #tooLate: AddressLimiter
+
+  constructor({ failedPurchasesPerWindow: limit, windowSeconds }: ShopConfig['rateLimits']) {
+    const refusal = 'Too many of your purchases have failed'
+    const own = Math.min(limit, OWN_FAILURES_MAX) || OWN_FAILURES_MAX
+    this.#ofAddress = new AttemptCounter(limit, windowSeconds, refusal)
+    this.#ofBuyer = new AddressLimiter(own / windowSeconds, own)
+    this.#tooLate = new AddressLimiter(1 / windowSeconds, 1)
+  }
+
+  /**
+   * RATE_LIMITED if both the address and the buyer have failed too often. `findBuyer` is only
+   * called for an address at its limit, and resolves with undefined if there is no session.
+   */
+  async requireRoom(request: Request, findBuyer: () => Promise<number | undefined>): Promise<void> {
+    try {
+      this.#ofAddress.requireRoom(request)
+    } catch (refusal) {
+      const buyerId = await findBuyer()
+      if (buyerId === undefined || !takes(this.#ofBuyer, buyerId)) throw refusal
+      this.#ofBuyer.adjust(`${buyerId}`, 1)
+    }
+  }
+
+  /** Counts the purchase if it has failed. */
+  note({ state, failure, buyerId }: Purchase, address: string): void {
+    if (state !== 'failed' && state !== 'releasing') return
+    if (failure?.code === 'OUT_OF_STOCK' && takes(this.#tooLate, buyerId)) return
+    this.#ofAddress.add(address)
+    // If many were under way at once, the buyer goes beyond the limit, and waits longer.
+    if (!takes(this.#ofBuyer, buyerId)) this.#ofBuyer.adjust(`${buyerId}`, -1)
+  }
+}
+
+const takes = (limiter: AddressLimiter, buyerId: number): boolean =>
+  limiter.take(`${buyerId}`, performance.now()).waitMs === 0

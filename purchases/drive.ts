@@ -25,9 +25,8 @@ import {
   leftToOperator,
   watched,
 } from './action.ts'
-import { accepted, screenAndAccept } from './at-pickup.ts'
 import { endWait, openPage } from './hosted/actions.ts'
-import { capture, endReview, joinQueue, screenAndPay } from './pay.ts'
+import { accepted, capture, endReview, joinQueue, screenAndAccept, screenAndPay } from './pay.ts'
 import type { Purchase, PurchaseFailure, ReservedLine, Step } from './ports.ts'
 import { paymentsOf } from './providers.ts'
 import { withRetry } from './retry.ts'

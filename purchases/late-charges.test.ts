@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { awaitingLateCharges } from './late-charges.ts'
+import { awaitingLateCharges } from './recovery.ts'
 import type { Ports } from './ports.ts'
 
 it('waits once for all unknown payments, also across claims, and never for a known one', async () => {

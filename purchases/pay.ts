@@ -96,6 +96,20 @@ function useCard(
   return watched(used, context)
 }
 
+export const accepted = { to: 'paid', authorizationId: '' } as const
+
+/**
+ * For a reserved purchase whose buyer pays the sellers at pickup. It is screened like one with a
+ * card. But no provider is asked, so nothing has to be undone there.
+ */
+export async function screenAndAccept(purchase: Purchase, context: Context): Promise<Step> {
+  const verdict = await context.ports.screen(purchase, context.deadline)
+  const screening = verdict?.screening
+  if (screening?.verdict === 'decline') return { to: 'releasing', failure: refused, screening }
+  if (verdict?.screening.verdict !== 'review') return { ...accepted, screening }
+  return { to: 'review', authorizationId: '', limitSeconds: verdict.reviewSeconds, screening }
+}
+
 export async function capture(purchase: Purchase, { ports, retry }: Context): Promise<Step> {
   const request = { reference: purchase.id, amount: purchase.total }
   const payments = paymentsOf(ports, purchase.checkout)

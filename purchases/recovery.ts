@@ -10,11 +10,11 @@ import { groupBy } from '../common/group-by.ts'
 import { shuffled } from '../common/random.ts'
 import { drive, isClaimLost } from './drive.ts'
 import { type Looking, lookLast } from './hosted/updates.ts'
-import { rememberPostponed } from './hosted/postponed.ts'
 import type { PaymentWatch } from './hosted/watch.ts'
-import { awaitingLateCharges } from './late-charges.ts'
 import type {
+  Clock,
   ListedRefund,
+  Payments,
   Ports,
   Purchase,
   PurchaseRecords,
@@ -25,6 +25,7 @@ import { driveRefund, refundOrder } from './refunds/drive.ts'
 import { isPostponed } from './retry.ts'
 import {
   HOPELESS_WORK_MS,
+  LATE_CHARGE_WITHIN_MS,
   RECOVERY_INTERVAL_MS,
   RECOVERY_WORK_MS,
   RUSH_GRACE_MS,
@@ -245,4 +246,88 @@ async function takeOver(
   const isHopeless = ports.reservations.needsSilentGroup(claimed)
   const atUnixMs = isHopeless ? ports.clock.nowMs() + HOPELESS_WORK_MS : deadline.atUnixMs
   return await drive(claimed, { ports, deadline: { ...deadline, atUnixMs } })
+}
+
+const pause = { shareOfWait: 1 / 4, maxMs: 3_600_000 }
+
+/** Calls `drive`, unless it is too early for this refund. Then it resolves with false. */
+export type UnlessPostponed = (refundId: string, drive: () => Promise<void>) => Promise<boolean>
+
+/**
+ * After an error at Stripe, a refund may have to wait for a day (integrations/stripe/refunds.ts).
+ * Stripe may make it by itself meanwhile, so it is still looked for, but ever more rarely. A look
+ * in each round of recovery would use up the reads that Stripe allows, and fill the log.
+ */
+function rememberPostponed(clock: Clock): UnlessPostponed {
+  const postponed = new Map<string, { readonly sinceMs: number; readonly untilMs: number }>()
+
+  function postpone(refundId: string): void {
+    const nowMs = clock.steadyMs()
+    const sinceMs = postponed.get(refundId)?.sinceMs ?? nowMs
+    const pauseMs = Math.min((nowMs - sinceMs) * pause.shareOfWait, pause.maxMs)
+    postponed.set(refundId, { sinceMs, untilMs: nowMs + pauseMs })
+    // Those that are no longer listed have ended.
+    for (const [id, { untilMs }] of postponed) {
+      if (untilMs + pause.maxMs < nowMs) postponed.delete(id)
+    }
+  }
+
+  return async (refundId, drive) => {
+    if (clock.steadyMs() < (postponed.get(refundId)?.untilMs ?? -Infinity)) return false
+    try {
+      await drive()
+      return true
+    } catch (error) {
+      if (isPostponed(error)) postpone(refundId)
+      throw error
+    }
+  }
+}
+
+/**
+ * After so long without an answer, the service may have been away. It is longer than the pause
+ * between two tries to recover a purchase, so that the second try does not wait again.
+ */
+const IN_TOUCH_MS = 30_000
+/** Calls that fail for so long show an outage. A slow service fails only at a try's deadline. */
+const OUTAGE_MS = 1_000
+
+/**
+ * Recovery has no card, so it gives up a purchase that the payment service does not know. But if
+ * that service has just come back, the buyer's request may be about to repeat its charge. So
+ * recovery believes such an answer only once the service has been answering for a moment.
+ *
+ * During the wait, `getPayment` throws a retryable error instead of answering UNKNOWN. All
+ * purchases share the wait, so a backlog is not worked off more slowly.
+ */
+export function awaitingLateCharges({ payments, clock }: Ports): Payments {
+  let answeredAtMs = -Infinity
+  let believedFromMs = 0
+  /** The failures since the last answer. */
+  let failed: { readonly firstMs: number; readonly lastMs: number } | undefined
+  const noteAnswer = (nowMs: number): void => {
+    const recent = failed && nowMs - failed.lastMs <= IN_TOUCH_MS ? failed : undefined
+    const wasOut = recent !== undefined && recent.lastMs - recent.firstMs >= OUTAGE_MS
+    if (wasOut || nowMs - answeredAtMs > IN_TOUCH_MS) {
+      believedFromMs = nowMs + LATE_CHARGE_WITHIN_MS[recent ? 'afterFailure' : 'usual']
+    }
+    answeredAtMs = nowMs
+    failed = undefined
+  }
+  return {
+    ...payments,
+    async getPayment(reference, deadline) {
+      const found = await payments.getPayment(reference, deadline).catch((error: unknown) => {
+        const lastMs = clock.steadyMs()
+        failed = { firstMs: failed?.firstMs ?? lastMs, lastMs }
+        throw error
+      })
+      const nowMs = clock.steadyMs()
+      noteAnswer(nowMs)
+      if (found.status !== 'UNKNOWN' || nowMs >= believedFromMs) return found
+      throw new AppError('UNAVAILABLE', {
+        message: "The buyer's request may still charge the card",
+      })
+    },
+  }
 }

@@ -14,15 +14,35 @@ import type { DueRefund, ListedRefund, Ports, Purchase, Refund, RefundStep } fro
 import { paymentsOf } from '../providers.ts'
 import { withRetry } from '../retry.ts'
 
-/** When the deadline passes, it throws the last AppError. The refund then stays open. */
-export async function driveRefund(refund: Refund, ports: Ports, deadline: Deadline): Promise<void> {
-  for (let current = refund; isRefundOpen(current.state);) {
-    const act = current.state === 'pending' ? repay : count
-    const step = await withRetry((attempt) => act(refund, ports, attempt), ports, deadline)
-    const record = (attempt: Deadline) => ports.records.advanceRefund(refund, step, attempt)
-    current = await withRetry(record, ports, deadline)
+/**
+ * Pays what an order owes its buyer. The order lists the refund until it has ended, and so knows
+ * which of its debts nobody is paying. False: it is too early, or the refund waits for Stripe.
+ */
+export async function refundOrder(
+  due: ListedRefund,
+  ports: Ports,
+  deadline: Deadline,
+): Promise<boolean> {
+  const refund = await open(due, ports, deadline)
+  if (refund === 'too early' || refund === 'at provider') return false
+  const close = async (failure = ''): Promise<true> => {
+    const ended = { ...due, failure }
+    await withRetry((attempt) => ports.reservations.closeDueRefund(ended, attempt), ports, deadline)
+    return true
   }
+  if (refund === undefined) return await close()
+  // If the money has moved in another way, nothing has failed that the buyer should hear of.
+  if (refund === 'lost') return await close(due.decision?.isPaidElsewhere ? '' : lostPurchase)
+  await driveRefund(refund, ports, deadline)
+  // 0.3.0 has stored amounts as completed without telling their orders, and a restore can make an
+  // order list a reversal again.
+  if (refund.state === 'completed' && refund.lines.length === 0 && refund.decision) {
+    await withRetry((attempt) => count(refund, ports, attempt), ports, deadline)
+  }
+  return await close(refund.failure)
 }
+
+const lostPurchase = 'The marketplace has lost its record of this purchase. Ask its operator.'
 
 /** Afterwards any server finds the refund, and drives it. False: it is too early. */
 export async function openRefundOf(
@@ -31,39 +51,6 @@ export async function openRefundOf(
   deadline: Deadline,
 ): Promise<boolean> {
   return (await open(units, ports, deadline)) !== 'too early'
-}
-
-/**
- * An order hears of a failure first, and may try again at once. Until the customers group has heard
- * of it too, the failed refund keeps its units and postage, and the new one would be refused for good.
- * A refund without an order has only one try, so it waits for every refund that may still fail.
- */
-function awaitsFailure(due: DueRefund, { lines, postage, refunds }: Purchase): boolean {
-  const orderId = due.decision?.orderId
-  if (refunds.some(({ id }) => id === due.id)) return false
-  const isPending = refunds.some(
-    (one) => one.state === 'pending' && (!due.decision || one.decision?.orderId === orderId),
-  )
-  const lacksUnits = due.lines.some(({ itemId, quantity }) =>
-    lines.some((line) => line.itemId === itemId && line.refunded + quantity > line.quantity),
-  )
-  const part = due.decision?.rebate?.postage ?? 0
-  const lacksPostage = postage.some(
-    ({ sender, amount, isRefunded, refunded = 0 }) =>
-      due.postageOf?.includes(sender) && (isRefunded || refunded + (part || amount) > amount),
-  )
-  return isPending && (lacksUnits || lacksPostage)
-}
-
-/** A refund without an order asks for exactly what is left, in case another one has begun since. */
-function asSeenIn({ state, lines: bought, refunds }: Purchase, due: DueRefund): DueRefund {
-  if (due.decision || due.postageOf?.length || state !== 'completed') return due
-  const lines = due.lines.flatMap(({ itemId, quantity }) => {
-    const line = bought.find((one) => one.itemId === itemId)
-    const left = line ? Math.min(quantity, line.quantity - line.refunded) : 0
-    return left > 0 ? { itemId, quantity: left } : []
-  })
-  return lines.length > 0 ? { ...due, lines, asOf: refunds.at(-1)?.id ?? 'none' } : due
 }
 
 async function open(units: DueRefund, ports: Ports, deadline: Deadline) {
@@ -99,37 +86,47 @@ async function open(units: DueRefund, ports: Ports, deadline: Deadline) {
 }
 
 /**
- * Pays what an order owes its buyer. The order lists the refund until it has ended, and so knows
- * which of its debts nobody is paying. False: it is too early, or the refund waits for Stripe.
+ * An order hears of a failure first, and may try again at once. Until the customers group has heard
+ * of it too, the failed refund keeps its units and postage, and the new one would be refused for good.
+ * A refund without an order has only one try, so it waits for every refund that may still fail.
  */
-export async function refundOrder(
-  due: ListedRefund,
-  ports: Ports,
-  deadline: Deadline,
-): Promise<boolean> {
-  const refund = await open(due, ports, deadline)
-  if (refund === 'too early' || refund === 'at provider') return false
-  const close = async (failure = ''): Promise<true> => {
-    const ended = { ...due, failure }
-    await withRetry((attempt) => ports.reservations.closeDueRefund(ended, attempt), ports, deadline)
-    return true
-  }
-  if (refund === undefined) return await close()
-  // If the money has moved in another way, nothing has failed that the buyer should hear of.
-  if (refund === 'lost') return await close(due.decision?.isPaidElsewhere ? '' : lostPurchase)
-  await driveRefund(refund, ports, deadline)
-  // 0.3.0 has stored amounts as completed without telling their orders, and a restore can make an
-  // order list a reversal again.
-  if (refund.state === 'completed' && refund.lines.length === 0 && refund.decision) {
-    await withRetry((attempt) => count(refund, ports, attempt), ports, deadline)
-  }
-  return await close(refund.failure)
+function awaitsFailure(due: DueRefund, { lines, postage, refunds }: Purchase): boolean {
+  const orderId = due.decision?.orderId
+  if (refunds.some(({ id }) => id === due.id)) return false
+  const isPending = refunds.some(
+    (one) => one.state === 'pending' && (!due.decision || one.decision?.orderId === orderId),
+  )
+  const lacksUnits = due.lines.some(({ itemId, quantity }) =>
+    lines.some((line) => line.itemId === itemId && line.refunded + quantity > line.quantity),
+  )
+  const part = due.decision?.rebate?.postage ?? 0
+  const lacksPostage = postage.some(
+    ({ sender, amount, isRefunded, refunded = 0 }) =>
+      due.postageOf?.includes(sender) && (isRefunded || refunded + (part || amount) > amount),
+  )
+  return isPending && (lacksUnits || lacksPostage)
 }
 
-const lostPurchase = 'The marketplace has lost its record of this purchase. Ask its operator.'
+/** A refund without an order asks for exactly what is left, in case another one has begun since. */
+function asSeenIn({ state, lines: bought, refunds }: Purchase, due: DueRefund): DueRefund {
+  if (due.decision || due.postageOf?.length || state !== 'completed') return due
+  const lines = due.lines.flatMap(({ itemId, quantity }) => {
+    const line = bought.find((one) => one.itemId === itemId)
+    const left = line ? Math.min(quantity, line.quantity - line.refunded) : 0
+    return left > 0 ? { itemId, quantity: left } : []
+  })
+  return lines.length > 0 ? { ...due, lines, asOf: refunds.at(-1)?.id ?? 'none' } : due
+}
 
-const otherRefund =
-  "The payment service has already refunded another amount for it. Ask the marketplace's operator."
+/** When the deadline passes, it throws the last AppError. The refund then stays open. */
+export async function driveRefund(refund: Refund, ports: Ports, deadline: Deadline): Promise<void> {
+  for (let current = refund; isRefundOpen(current.state);) {
+    const act = current.state === 'pending' ? repay : count
+    const step = await withRetry((attempt) => act(refund, ports, attempt), ports, deadline)
+    const record = (attempt: Deadline) => ports.records.advanceRefund(refund, step, attempt)
+    current = await withRetry(record, ports, deadline)
+  }
+}
 
 async function repay(refund: Refund, ports: Ports, attempt: Deadline): Promise<RefundStep> {
   const { id, purchaseId, total: amount, checkoutId } = refund
@@ -153,6 +150,9 @@ async function repay(refund: Refund, ports: Ports, attempt: Deadline): Promise<R
   if (refund.decision) await ports.reservations.closeDueRefund({ ...refund, failure }, attempt)
   return { to: 'failed', failure }
 }
+
+const otherRefund =
+  "The payment service has already refunded another amount for it. Ask the marketplace's operator."
 
 async function count(refund: Refund, ports: Ports, attempt: Deadline): Promise<RefundStep> {
   await ports.reservations.countRefund(refund, attempt)
