@@ -1,6 +1,6 @@
 /** The variables of the office. */
 import type { BuyerConfig } from '../buyer/config.ts'
-import type { ProvidersConfig } from '../purchases/connect.ts'
+import type { ProvidersConfig } from '../purchases/payments/connect.ts'
 import type { HostPort } from '../common/host-port.ts'
 import type { HomeConfig } from '../integrations/consortium/http.ts'
 import type { StripeConfig } from '../integrations/stripe/config.ts'

@@ -2,7 +2,7 @@
 import type { Card } from '../common/card.ts'
 import type { Deadline } from '../common/deadline.ts'
 import { AppError, isRetryable } from '../common/errors.ts'
-import { cardProblem } from './disagreements.ts'
+import { cardProblem } from './payments/disagreements.ts'
 import type { PaymentState, Ports, Purchase, PurchaseFailure, Step } from './ports.ts'
 import { SLOW_MS } from './timing.ts'
 

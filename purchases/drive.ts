@@ -28,7 +28,7 @@ import {
 import { endWait, openPage } from './hosted/actions.ts'
 import { accepted, capture, endReview, joinQueue, screenAndAccept, screenAndPay } from './pay.ts'
 import type { Purchase, PurchaseFailure, ReservedLine, Step } from './ports.ts'
-import { paymentsOf } from './providers.ts'
+import { paymentsOf } from './payments/providers.ts'
 import { withRetry } from './retry.ts'
 
 const actions: Readonly<Record<Exclude<OpenState, 'queued'>, Action>> = {

@@ -9,9 +9,9 @@ import { assert } from '../common/assert.ts'
 import { refusedMessage } from '../common/purchase-states.ts'
 import type { PaymentResult } from '../payment-soap/client.ts'
 import { abandon, abandonAfter, type Context, interrupted, watched } from './action.ts'
-import { describeMoney, describePayment, purchaseDisagreement } from './disagreements.ts'
+import { describeMoney, describePayment, purchaseDisagreement } from './payments/disagreements.ts'
 import type { PaymentState, Purchase, PurchaseFailure, Screening, Step } from './ports.ts'
-import { paymentsOf } from './providers.ts'
+import { paymentsOf } from './payments/providers.ts'
 
 export const refused: PurchaseFailure = { code: 'PURCHASE_REFUSED', message: refusedMessage }
 

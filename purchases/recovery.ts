@@ -21,7 +21,7 @@ import type {
   Refund,
   ReportProblem,
 } from './ports.ts'
-import { driveRefund, refundOrder } from './refunds/drive.ts'
+import { driveRefund, refundOrder } from './drive-refund.ts'
 import { isPostponed } from './retry.ts'
 import {
   HOPELESS_WORK_MS,
@@ -31,7 +31,7 @@ import {
   RUSH_GRACE_MS,
   STALLED_AFTER_MS,
 } from './timing.ts'
-import type { Turns } from './turns.ts'
+import type { Turns } from './request/turns.ts'
 
 /** Per round. If there are more, later rounds and other servers take them. */
 const PURCHASES_MAX = 32

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { account, fakeGroups } from '../../roles/testing/fake-groups.ts'
 import { badFields } from '../../roles/testing/serve.ts'
-import type { Checkout } from '../../purchases/checkout.ts'
+import type { Checkout } from '../../purchases/request/checkout.ts'
 import { buyerServer, onlyOpening, session } from '../testing/serve.ts'
 
 const card = {

@@ -5,10 +5,10 @@ import { account, goodSession } from '../../roles/testing/fake-groups.ts'
 import { roleOptions, serveInTest, testConfig } from '../../roles/testing/role.ts'
 import type { Served } from '../../roles/testing/serve.ts'
 import { buyerConfig } from '../config.ts'
-import { createBuy } from '../../purchases/buy.ts'
-import type { Checkout } from '../../purchases/checkout.ts'
+import { createBuy } from '../../purchases/request/buy.ts'
+import type { Checkout } from '../../purchases/request/checkout.ts'
 import type { Cancel } from '../../purchases/hosted/cancel.ts'
-import type { AwaitOutcome } from '../../purchases/outcomes.ts'
+import type { AwaitOutcome } from '../../purchases/request/outcomes.ts'
 import { addBuyerOperations } from '../server/operations.ts'
 
 /** It also knows the name of each seller. */

@@ -1,7 +1,7 @@
 /**
  * The records of refunds. An order has decided each, unless its sale has none. Opening one sets its
  * units aside in the purchase, so no unit is refunded twice. The buyer servers do the rest
- * (purchases/refunds/drive.ts).
+ * (purchases/drive-refund.ts).
  */
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'

@@ -46,7 +46,7 @@ export const plantedBugs = {
     about: 'a reservation is released twice, and gives its units back both times',
     edits: [
       {
-        file: 'purchases/owners.ts',
+        file: 'purchases/groups/owners.ts',
         find: "        const outcome = step === 'confirm' ? 'sold' : 'released'\n",
         replace: `        const outcome = step === 'confirm' ? 'sold' : 'released'
         const again = { context: contextOf('confirm', purchaseId), purchaseId }

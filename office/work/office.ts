@@ -1,8 +1,8 @@
 /** What the office's views and actions work with: the groups, and who is asking. */
 import { randomUUID } from 'node:crypto'
 import type { ZodType } from 'zod'
-import { connectProviders } from '../../purchases/connect.ts'
-import { lineageIn } from '../../purchases/lineage.ts'
+import { connectProviders } from '../../purchases/payments/connect.ts'
+import { lineageIn } from '../../purchases/payments/lineage.ts'
 import type { Providers } from '../../purchases/ports.ts'
 import { type Deadline, remainingMs, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError, errorTable, type FieldProblem } from '../../common/errors.ts'

@@ -1,6 +1,6 @@
 /** Purchases as operators see them, and the decision about one that is under review. */
 import type { Purchase } from '../../purchases/ports.ts'
-import { purchaseIn, purchaseOf } from '../../purchases/services.ts'
+import { purchaseIn, purchaseOf } from '../../purchases/groups/records.ts'
 import { factTypes, gatherFacts, type Subject } from '../../buyer/screening/facts.ts'
 import { whyScreened } from '../../buyer/screening/words.ts'
 import { AppError } from '../../common/errors.ts'

@@ -5,7 +5,7 @@
 import type { Cluster } from '../cluster/cluster.ts'
 import { withDeadline } from '../cluster/office/calls.ts'
 import { replicaGroups } from '../cluster/plan.ts'
-import { modeOfKey } from '../../purchases/other-mode.ts'
+import { modeOfKey } from '../../purchases/payments/other-mode.ts'
 import type { LostTotal } from '../../common/lost-payments.ts'
 import { countLost, readLost } from '../../office/work/money/lost/records.ts'
 import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'

@@ -1,5 +1,5 @@
 /** Opens what Stripe has on record about this marketplace, without others that have its name. */
-import { lineageIn } from '../../purchases/lineage.ts'
+import { lineageIn } from '../../purchases/payments/lineage.ts'
 import { createCustomersClient, type CustomersClient } from '../../db-customers/api.ts'
 import { openStripeRecords, type StripeRecords } from '../../integrations/stripe/records.ts'
 import { createLogger } from '../../platform/observability/log.ts'

@@ -1,6 +1,6 @@
 /** What the operator's commands share: both groups, and how errors are told. */
 import type { Purchase } from '../../purchases/ports.ts'
-import { purchaseOf } from '../../purchases/services.ts'
+import { purchaseOf } from '../../purchases/groups/records.ts'
 import { AppError, errorTable, isRetryable, messageOf } from '../../common/errors.ts'
 import type { Currency } from '../../common/money.ts'
 import { pagesOf } from '../../common/pages.ts'

@@ -1,5 +1,5 @@
 /** Closes the checkouts at Stripe that no purchase has on record, and that nobody would capture. */
-import { hostedIn } from '../../purchases/providers.ts'
+import { hostedIn } from '../../purchases/payments/providers.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import type { PurchaseBooks } from '../audit/checks/books.ts'
 import { withDeadline } from '../cluster/office/calls.ts'

@@ -1,6 +1,6 @@
 /** Settles the refunds that only one or two of the record, the sales and the payment service know. */
 import type { Refund } from '../../purchases/ports.ts'
-import { purchaseRecords } from '../../purchases/services.ts'
+import { purchaseRecords } from '../../purchases/groups/records.ts'
 import { decisionMessage, parseOrderRefundId } from '../../common/orders/refunds.ts'
 import { groupOfNumber } from '../../common/product-groups.ts'
 import { lastRefundId } from '../../office/work/money/lost/records.ts'

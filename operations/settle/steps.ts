@@ -1,8 +1,8 @@
 /** The calls with which purchases are settled. They are those of the servers, and can be repeated. */
-import { connectProviders } from '../../purchases/connect.ts'
-import { lineageIn } from '../../purchases/lineage.ts'
+import { connectProviders } from '../../purchases/payments/connect.ts'
+import { lineageIn } from '../../purchases/payments/lineage.ts'
 import type { Providers, PurchasePayments } from '../../purchases/ports.ts'
-import { paymentsOf } from '../../purchases/providers.ts'
+import { paymentsOf } from '../../purchases/payments/providers.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { isAtPickup } from '../../common/ledger/modes.ts'

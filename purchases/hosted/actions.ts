@@ -14,7 +14,7 @@ import type { NamedGoods } from '../../integrations/stripe/goods.ts'
 import { abandon, abandonAfter, type Context, watched } from '../action.ts'
 import { refused, releaseAfter } from '../pay.ts'
 import type { Purchase, PurchaseFailure, Step } from '../ports.ts'
-import { hostedIn } from '../providers.ts'
+import { hostedIn } from '../payments/providers.ts'
 import { withRetry } from '../retry.ts'
 import { OPEN_PAGE_WITHIN_MS } from '../timing.ts'
 

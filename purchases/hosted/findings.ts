@@ -3,8 +3,8 @@ import type { Deadline } from '../../common/deadline.ts'
 import { CARDS_MAX } from '../../db-customers/api.ts'
 import type { Findings } from '../../integrations/stripe/client.ts'
 import { unkeyedContext } from '../../roles/server/groups.ts'
-import { mayRefundAfter } from '../refunds/disputes.ts'
-import type { OrderGroups } from '../refunds/orders.ts'
+import { mayRefundAfter } from '../reconcile/disputes.ts'
+import type { OrderGroups } from '../reconcile/orders.ts'
 import { tagOf } from './updates.ts'
 
 const WITHIN_MS = 5_000

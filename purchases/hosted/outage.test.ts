@@ -4,7 +4,7 @@ import { noneQueued } from '../../common/fair-queue.ts'
 import { seededRandom } from '../../common/random.ts'
 import type { Ports, Purchase, Refund, RefundStep, Step } from '../ports.ts'
 import { startRecovery } from '../recovery.ts'
-import type { Turns } from '../turns.ts'
+import type { Turns } from '../request/turns.ts'
 
 beforeEach(() => vi.useFakeTimers())
 afterEach(() => vi.useRealTimers())

@@ -5,10 +5,10 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { isOpen } from '../../common/purchase-states.ts'
-import { purchaseDisagreement } from '../disagreements.ts'
+import { purchaseDisagreement } from '../payments/disagreements.ts'
 import { drive } from '../drive.ts'
 import type { PaymentState, Ports, Purchase, SeenPayment } from '../ports.ts'
-import { paymentsOf } from '../providers.ts'
+import { paymentsOf } from '../payments/providers.ts'
 import { withRetry } from '../retry.ts'
 import { LAST_LOOK_WITHIN_MS } from '../timing.ts'
 

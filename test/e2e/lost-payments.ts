@@ -1,7 +1,7 @@
 /** Moves money behind a marketplace's back, as it has moved in the time that a restore has lost. */
 import { randomUUID } from 'node:crypto'
-import { connectProviders } from '../../purchases/connect.ts'
-import { lineageIn } from '../../purchases/lineage.ts'
+import { connectProviders } from '../../purchases/payments/connect.ts'
+import { lineageIn } from '../../purchases/payments/lineage.ts'
 import { costOf } from '../../common/lost-payments.ts'
 import { createStripeClient } from '../../integrations/stripe/client.ts'
 import type { NamedGoods } from '../../integrations/stripe/goods.ts'

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import { account, fakeGroups, goneGroups, item } from '../../../roles/testing/fake-groups.ts'
-import type { Checkout } from '../../../purchases/checkout.ts'
+import type { Checkout } from '../../../purchases/request/checkout.ts'
 import type { Purchase } from '../../../purchases/ports.ts'
 import { buyerServer } from '../../testing/serve.ts'
 

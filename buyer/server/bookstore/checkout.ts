@@ -18,7 +18,7 @@ import {
   purchaseIdFrom,
   requireOpenCheckout,
   tagOf,
-} from '../../../purchases/buy.ts'
+} from '../../../purchases/request/buy.ts'
 import type { Purchase } from '../../../purchases/ports.ts'
 import { ANSWER_WITHIN_MS } from '../../../purchases/timing.ts'
 import type { BuyerOptions } from '../options.ts'

@@ -12,7 +12,7 @@ import type { DeliveryQuotes__Output, Item__Output, ZoneMatch } from '../../../d
 import type { PickupPlaceBody } from '../../../roles/api/orders.ts'
 import { readRecipients } from '../../../roles/server/order-bodies.ts'
 import { placeBody } from '../../../roles/server/shipping-body.ts'
-import { MATCHES_MAX, matchPostcode, withMatches } from '../../../purchases/postcodes.ts'
+import { MATCHES_MAX, matchPostcode, withMatches } from '../../../purchases/groups/postcodes.ts'
 import type { BuyerOptions } from '../options.ts'
 
 export type Items = ReadonlyMap<string, Item__Output>

@@ -1,8 +1,8 @@
 /** Refunds and disputes at Stripe that need the operator. Only Stripe has them, so it is asked. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { modeOfKey } from '../../../purchases/other-mode.ts'
-import { noteBounce, type Remedy as Ending } from '../../../purchases/refunds/bounces.ts'
-import { noteDispute } from '../../../purchases/refunds/disputes.ts'
+import { modeOfKey } from '../../../purchases/payments/other-mode.ts'
+import { noteBounce, type Remedy as Ending } from '../../../purchases/reconcile/bounces.ts'
+import { noteDispute } from '../../../purchases/reconcile/disputes.ts'
 import { AppError, messageOf } from '../../../common/errors.ts'
 import type { Mode } from '../../../common/ledger/modes.ts'
 import { DAY_MS } from '../../../common/time.ts'

@@ -1,5 +1,5 @@
 /** What all sellers' ledgers add up to, and who a run would not pay. */
-import { modeOfKey } from '../../../purchases/other-mode.ts'
+import { modeOfKey } from '../../../purchases/payments/other-mode.ts'
 import { type Amounts, earnedIn, owedIn } from '../../../common/ledger/entries.ts'
 import { percentOf } from '../../../common/ledger/rates.ts'
 import type { Money } from '../../../common/money.ts'

@@ -1,7 +1,7 @@
 /** Webhooks are only hints: signed, but lost, repeated and reordered. */
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { lineageIn } from '../../../purchases/lineage.ts'
+import { lineageIn } from '../../../purchases/payments/lineage.ts'
 import { createStripeClient } from '../../../integrations/stripe/client.ts'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import { usd } from '../../../operations/demo/people.ts'

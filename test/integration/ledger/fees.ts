@@ -1,6 +1,6 @@
 /** Stripe's fees, from the stand-in into the ledgers of two products groups. */
 import { expect, it } from 'vitest'
-import { bookDisputeFees, type FeeBooks, followFees } from '../../../purchases/refunds/watch.ts'
+import { bookDisputeFees, type FeeBooks, followFees } from '../../../purchases/reconcile/watch.ts'
 import { AppError } from '../../../common/errors.ts'
 import { productsViews } from '../../../db-products/audit/views.ts'
 import { routeProducts } from '../../../db-products/groups/router.ts'

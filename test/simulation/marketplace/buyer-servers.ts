@@ -1,10 +1,10 @@
 /** The buyer servers of a scenario: one for each request, and those that run recovery. */
 import { createPaymentWatch } from '../../../purchases/hosted/watch.ts'
 import { startRecovery } from '../../../purchases/recovery.ts'
-import { purchaseIn } from '../../../purchases/services.ts'
-import { settle } from '../../../purchases/settle.ts'
+import { purchaseIn } from '../../../purchases/groups/records.ts'
+import { settle } from '../../../purchases/request/settle.ts'
 import { ANSWER_WITHIN_MS, CLAIM_SECONDS, DRIVE_WITHIN_MS } from '../../../purchases/timing.ts'
-import { Turns } from '../../../purchases/turns.ts'
+import { Turns } from '../../../purchases/request/turns.ts'
 import { AppError, isRetryable } from '../../../common/errors.ts'
 import { page } from './hosted/plan.ts'
 import { ModelServer } from './network.ts'

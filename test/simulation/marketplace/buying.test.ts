@@ -1,7 +1,7 @@
 /** POST /v1/purchases, through the buyer server and the real services of both groups. */
 import { describe, expect, it } from 'vitest'
-import { createCheckout } from '../../../purchases/checkout.ts'
-import { createOutcomes } from '../../../purchases/outcomes.ts'
+import { createCheckout } from '../../../purchases/request/checkout.ts'
+import { createOutcomes } from '../../../purchases/request/outcomes.ts'
 import { buyerServer as serveBuyers } from '../../../buyer/testing/serve.ts'
 import { AppError } from '../../../common/errors.ts'
 import { purchases } from '../../../db-customers/purchases/tables.ts'

@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest'
 import { drive } from '../../../purchases/drive.ts'
-import { watchPayments } from '../../../purchases/payment-trouble.ts'
+import { watchPayments } from '../../../purchases/payments/trouble.ts'
 import type { Payments, Ports, Purchase } from '../../../purchases/ports.ts'
-import { driveRefund } from '../../../purchases/refunds/drive.ts'
-import { contextOf, purchaseIn } from '../../../purchases/services.ts'
+import { driveRefund } from '../../../purchases/drive-refund.ts'
+import { contextOf, purchaseIn } from '../../../purchases/groups/records.ts'
 import { decliningCard, usd } from '../../../operations/demo/people.ts'
 import { items } from '../../../db-products/items/tables.ts'
 import { followRefund } from '../../../roles/api/refunds.ts'

@@ -4,9 +4,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Ports } from '../../../purchases/ports.ts'
-import { reservations } from '../../../purchases/owners.ts'
-import { purchaseRecords } from '../../../purchases/services.ts'
-import { Turns } from '../../../purchases/turns.ts'
+import { reservations } from '../../../purchases/groups/owners.ts'
+import { purchaseRecords } from '../../../purchases/groups/records.ts'
+import { Turns } from '../../../purchases/request/turns.ts'
 import { assert } from '../../../common/assert.ts'
 import type { Card } from '../../../common/card.ts'
 import type { ItemId } from '../../../common/ids.ts'

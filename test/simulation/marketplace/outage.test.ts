@@ -1,8 +1,8 @@
 /** Purchases while a products group has no majority. */
 import { expect, it, vi } from 'vitest'
-import { createCheckout } from '../../../purchases/checkout.ts'
-import { reservations } from '../../../purchases/owners.ts'
-import { purchaseIn } from '../../../purchases/services.ts'
+import { createCheckout } from '../../../purchases/request/checkout.ts'
+import { reservations } from '../../../purchases/groups/owners.ts'
+import { purchaseIn } from '../../../purchases/groups/records.ts'
 import { CLAIM_SECONDS } from '../../../purchases/timing.ts'
 import { unlessOutage } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'

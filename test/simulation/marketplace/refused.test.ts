@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { drive } from '../../../purchases/drive.ts'
 import type { Ports } from '../../../purchases/ports.ts'
-import { purchaseIn } from '../../../purchases/services.ts'
+import { purchaseIn } from '../../../purchases/groups/records.ts'
 import { AppError } from '../../../common/errors.ts'
 import { items } from '../../../db-products/items/tables.ts'
 import { tokenHash } from '../../../roles/server/sessions.ts'

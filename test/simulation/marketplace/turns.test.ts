@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import type { Ports } from '../../../purchases/ports.ts'
 import { ANSWER_WITHIN_MS, JOIN_AFTER_MS, LINE_WAIT_MAX_MS } from '../../../purchases/timing.ts'
-import { type Permit, Turns } from '../../../purchases/turns.ts'
+import { type Permit, Turns } from '../../../purchases/request/turns.ts'
 import { noneQueued, type Tier } from '../../../common/fair-queue.ts'
 import { seededRandom } from '../../../common/random.ts'
 import { RESPONSE_TIMEOUT_MS } from '../../../platform/http/listen.ts'

@@ -3,8 +3,8 @@
  * payment service, and the ports of purchases over a network with faults.
  */
 import type { Ports } from '../../../purchases/ports.ts'
-import { reservations } from '../../../purchases/owners.ts'
-import { purchaseRecords } from '../../../purchases/services.ts'
+import { reservations } from '../../../purchases/groups/owners.ts'
+import { purchaseRecords } from '../../../purchases/groups/records.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import type { Currency } from '../../../common/money.ts'
 import { groupNumbers } from '../../../common/product-groups.ts'

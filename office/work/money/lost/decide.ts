@@ -2,7 +2,7 @@
  * The operator's decisions about a lost payment. Each is recorded before money moves, and each
  * step after that can be repeated. So the same decision finishes one that was interrupted.
  */
-import { paymentsOf } from '../../../../purchases/providers.ts'
+import { paymentsOf } from '../../../../purchases/payments/providers.ts'
 import { AppError } from '../../../../common/errors.ts'
 import { HOUSE_SELLER } from '../../../../common/ids.ts'
 import { type Credit, creditedIn, type LostState } from '../../../../common/lost-payments.ts'

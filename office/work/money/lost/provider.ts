@@ -1,5 +1,5 @@
 /** Asks the provider about a lost payment, and notes what has happened to its money there. */
-import { modeOfKey } from '../../../../purchases/other-mode.ts'
+import { modeOfKey } from '../../../../purchases/payments/other-mode.ts'
 import type { Providers } from '../../../../purchases/ports.ts'
 import { AppError } from '../../../../common/errors.ts'
 import { type Mode, modeOfPayment } from '../../../../common/ledger/modes.ts'

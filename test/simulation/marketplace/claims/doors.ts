@@ -1,5 +1,5 @@
 /** Each deed as its server sends it. The refunds of sales go through the servers' own code. */
-import { purchaseRecords } from '../../../../purchases/services.ts'
+import { purchaseRecords } from '../../../../purchases/groups/records.ts'
 import type { Deadline } from '../../../../common/deadline.ts'
 import type { OfficeCall } from '../../../../office/work/office.ts'
 import { refundInParts } from '../../../../office/work/refund-parts.ts'

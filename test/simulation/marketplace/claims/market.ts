@@ -1,8 +1,8 @@
 /** Both groups and the payment service, with one order that is paid. */
-import { reservations } from '../../../../purchases/owners.ts'
+import { reservations } from '../../../../purchases/groups/owners.ts'
 import type { Ports } from '../../../../purchases/ports.ts'
-import { purchaseIn, purchaseRecords } from '../../../../purchases/services.ts'
-import { settle } from '../../../../purchases/settle.ts'
+import { purchaseIn, purchaseRecords } from '../../../../purchases/groups/records.ts'
+import { settle } from '../../../../purchases/request/settle.ts'
 import { CLAIM_SECONDS } from '../../../../purchases/timing.ts'
 import type { Deadline } from '../../../../common/deadline.ts'
 import type { Outcome } from '../../../../common/errors.ts'

@@ -1,6 +1,6 @@
 /** Plays a story on a market whose servers die. referee.ts judges it. */
 import { startRecovery } from '../../../../purchases/recovery.ts'
-import { Turns } from '../../../../purchases/turns.ts'
+import { Turns } from '../../../../purchases/request/turns.ts'
 import { AppError, isRetryable } from '../../../../common/errors.ts'
 import { seededRandom } from '../../../../common/random.ts'
 import type { PlantedBug } from '../bugs.ts'

@@ -2,9 +2,9 @@
  * Three marketplaces in one process: the real groups, purchases and consortium, with real
  * signatures, over the network of ../network.ts. Only the payment service and the feed are models.
  */
-import { reservations } from '../../../../purchases/owners.ts'
+import { reservations } from '../../../../purchases/groups/owners.ts'
 import type { Ports } from '../../../../purchases/ports.ts'
-import { purchaseRecords } from '../../../../purchases/services.ts'
+import { purchaseRecords } from '../../../../purchases/groups/records.ts'
 import type { Deadline } from '../../../../common/deadline.ts'
 import { AppError } from '../../../../common/errors.ts'
 import { groupNumbers, groupOfItem, productGroupName } from '../../../../common/product-groups.ts'

@@ -3,10 +3,10 @@
  * Each remembers all its moments, and can be put back to any of them by itself.
  */
 import { drive } from '../../../../purchases/drive.ts'
-import { reservations as owners } from '../../../../purchases/owners.ts'
+import { reservations as owners } from '../../../../purchases/groups/owners.ts'
 import type { Ports, Verdict } from '../../../../purchases/ports.ts'
-import { driveRefund, refundOrder } from '../../../../purchases/refunds/drive.ts'
-import { purchaseRecords } from '../../../../purchases/services.ts'
+import { driveRefund, refundOrder } from '../../../../purchases/drive-refund.ts'
+import { purchaseRecords } from '../../../../purchases/groups/records.ts'
 import type { PurchaseId } from '../../../../common/ids.ts'
 import { isOpen } from '../../../../common/purchase-states.ts'
 import { seededRandom } from '../../../../common/random.ts'

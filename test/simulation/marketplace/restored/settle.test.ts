@@ -1,6 +1,6 @@
 /** Settles purchases whose parts are restored from every combination of their moments. */
 import { describe, expect, it } from 'vitest'
-import { openRefundOf } from '../../../../purchases/refunds/drive.ts'
+import { openRefundOf } from '../../../../purchases/drive-refund.ts'
 import { allOf, earnedIn } from '../../../../common/ledger/entries.ts'
 import { balances } from '../../../../db-products/ledger/tables.ts'
 import { leftOf, ordersIn } from '../../../../operations/audit/checks/books.ts'

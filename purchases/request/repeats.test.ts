@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { AppError } from '../common/errors.ts'
+import { AppError } from '../../common/errors.ts'
 import { createRepeatCheck, hasDied } from './repeats.ts'
 
 function checkWith(failure?: AppError) {

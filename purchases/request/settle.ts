@@ -8,13 +8,13 @@
  * outcome in turn. Each request is early only once, so two of them cannot keep each other from
  * finishing (docs/internals/decisions/0064).
  */
-import type { Card } from '../common/card.ts'
-import { type RequestDeadline, remainingMs } from '../common/deadline.ts'
-import { AppError, isOutage, isRetryable } from '../common/errors.ts'
-import { isOpen, isWaiting } from '../common/purchase-states.ts'
-import { drive, isClaimLost } from './drive.ts'
-import type { Ports, Purchase, ReportProblem } from './ports.ts'
-import { CLAIM_SECONDS, RETRY_TAKES_OVER_MS } from './timing.ts'
+import type { Card } from '../../common/card.ts'
+import { type RequestDeadline, remainingMs } from '../../common/deadline.ts'
+import { AppError, isOutage, isRetryable } from '../../common/errors.ts'
+import { isOpen, isWaiting } from '../../common/purchase-states.ts'
+import { drive, isClaimLost } from '../drive.ts'
+import type { Ports, Purchase, ReportProblem } from '../ports.ts'
+import { CLAIM_SECONDS, RETRY_TAKES_OVER_MS } from '../timing.ts'
 import type { Permit } from './turns.ts'
 
 const FIRST_POLL_MS = 50

@@ -3,20 +3,20 @@
  * derived from the step, so a step that is repeated, on whichever server, takes effect once.
  */
 import { hash, randomUUID } from 'node:crypto'
-import { assert } from '../common/assert.ts'
-import { isErrorCode } from '../common/errors.ts'
-import { noneQueued, type Tier } from '../common/fair-queue.ts'
-import type { PurchaseState, RefundState } from '../common/purchase-states.ts'
+import { assert } from '../../common/assert.ts'
+import { isErrorCode } from '../../common/errors.ts'
+import { noneQueued, type Tier } from '../../common/fair-queue.ts'
+import type { PurchaseState, RefundState } from '../../common/purchase-states.ts'
 import type {
   Purchase__Output,
   PurchaseReply__Output,
   Refund__Output,
-} from '../db-customers/api.ts'
-import type { Customers } from '../roles/server/groups.ts'
-import { openDueRefund } from '../roles/server/refunds.ts'
-import { moneyOf } from '../roles/server/wire.ts'
-import type { Purchase, PurchaseRecords, Refund, Screening, Step } from './ports.ts'
-import { CLAIM_SECONDS } from './timing.ts'
+} from '../../db-customers/api.ts'
+import type { Customers } from '../../roles/server/groups.ts'
+import { openDueRefund } from '../../roles/server/refunds.ts'
+import { moneyOf } from '../../roles/server/wire.ts'
+import type { Purchase, PurchaseRecords, Refund, Screening, Step } from '../ports.ts'
+import { CLAIM_SECONDS } from '../timing.ts'
 
 /** Code points of a failure's message that the record has room for. */
 const MESSAGE_LENGTH_MAX = 500

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import type { HostedPaymentClient } from '../integrations/stripe/client.ts'
+import type { HostedPaymentClient } from '../../integrations/stripe/client.ts'
 import { forKeyOf } from './other-mode.ts'
 
 const amount = { amount: 100, currency: 'USD' }

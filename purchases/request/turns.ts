@@ -7,8 +7,8 @@
  * take the time that the groups need for serving it (docs/internals/decisions/0033).
  */
 import { randomUUID } from 'node:crypto'
-import { assert } from '../common/assert.ts'
-import { AppError } from '../common/errors.ts'
+import { assert } from '../../common/assert.ts'
+import { AppError } from '../../common/errors.ts'
 import {
   emptyQueue,
   join,
@@ -19,12 +19,12 @@ import {
   strides,
   type Tier,
   tiers,
-} from '../common/fair-queue.ts'
-import { AddressSlots } from '../platform/http/rate-limit.ts'
-import { drive } from './drive.ts'
-import type { Ports, Purchase, ReportProblem } from './ports.ts'
-import { withRetry } from './retry.ts'
-import { DRIVE_WITHIN_MS, JOIN_AFTER_MS, LINE_WAIT_MAX_MS, RECOVERY_WORK_MS } from './timing.ts'
+} from '../../common/fair-queue.ts'
+import { AddressSlots } from '../../platform/http/rate-limit.ts'
+import { drive } from '../drive.ts'
+import type { Ports, Purchase, ReportProblem } from '../ports.ts'
+import { withRetry } from '../retry.ts'
+import { DRIVE_WITHIN_MS, JOIN_AFTER_MS, LINE_WAIT_MAX_MS, RECOVERY_WORK_MS } from '../timing.ts'
 
 /** In one command. */
 const ADMITTED_MAX = 100

@@ -2,10 +2,10 @@
  * Notices when the payment service refuses this server's calls because of a setting. Waiting does
  * not help then, so the log and `./agora status` must say so.
  */
-import { AppError } from '../common/errors.ts'
-import type { Failures } from '../integrations/stripe/failures.ts'
-import { addGauge, type Metrics } from '../platform/observability/metrics.ts'
-import type { HostedPayments, Payments } from './ports.ts'
+import { AppError } from '../../common/errors.ts'
+import type { Failures } from '../../integrations/stripe/failures.ts'
+import { addGauge, type Metrics } from '../../platform/observability/metrics.ts'
+import type { HostedPayments, Payments } from '../ports.ts'
 
 export type WatchedPayments<Client = Payments> = {
   readonly payments: Client

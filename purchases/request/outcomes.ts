@@ -2,8 +2,8 @@
  * Lets requests wait until a purchase has ended, whichever server drives it. One call asks for all
  * of them, so thousands of buyers in the queue cost the group hardly more than one.
  */
-import { AddressSlots } from '../platform/http/rate-limit.ts'
-import type { Ports } from './ports.ts'
+import { AddressSlots } from '../../platform/http/rate-limit.ts'
+import type { Ports } from '../ports.ts'
 
 const ASK_EVERY_MS = 200
 const ASK_TIMEOUT_MS = 2_000

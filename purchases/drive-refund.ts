@@ -5,14 +5,14 @@
  * It needs no claim. The only decision is that of the payment service, which makes it once for each
  * reference. So several servers may drive the same refund at the same time.
  */
-import type { Deadline } from '../../common/deadline.ts'
-import { AppError } from '../../common/errors.ts'
-import { isAtPickup } from '../../common/ledger/modes.ts'
-import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
-import { describeMoney, describePayment, refundDisagreement } from '../disagreements.ts'
-import type { DueRefund, ListedRefund, Ports, Purchase, Refund, RefundStep } from '../ports.ts'
-import { paymentsOf } from '../providers.ts'
-import { withRetry } from '../retry.ts'
+import type { Deadline } from '../common/deadline.ts'
+import { AppError } from '../common/errors.ts'
+import { isAtPickup } from '../common/ledger/modes.ts'
+import { isOpen, isRefundOpen } from '../common/purchase-states.ts'
+import { describeMoney, describePayment, refundDisagreement } from './payments/disagreements.ts'
+import type { DueRefund, ListedRefund, Ports, Purchase, Refund, RefundStep } from './ports.ts'
+import { paymentsOf } from './payments/providers.ts'
+import { withRetry } from './retry.ts'
 
 /**
  * Pays what an order owes its buyer. The order lists the refund until it has ended, and so knows

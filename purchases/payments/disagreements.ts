@@ -2,10 +2,10 @@
  * What people are told when the payment service does not have what Agora expects. Buyers and sellers
  * get a sentence without internals or amounts. The operator gets the details, in the log.
  */
-import type { AppError } from '../common/errors.ts'
-import { formatMoney, type Money } from '../common/money.ts'
-import type { Charged } from '../payment-soap/client.ts'
-import type { PaymentState, Purchase } from './ports.ts'
+import type { AppError } from '../../common/errors.ts'
+import { formatMoney, type Money } from '../../common/money.ts'
+import type { Charged } from '../../payment-soap/client.ts'
+import type { PaymentState, Purchase } from '../ports.ts'
 
 const sameMoney = (one: Money, other: Money): boolean =>
   one.amount === other.amount && one.currency === other.currency

@@ -1,6 +1,6 @@
 import type { Request } from 'express'
 import { expect, it } from 'vitest'
-import { type ShopAddresses, shopOriginFor } from '../buy.ts'
+import { type ShopAddresses, shopOriginFor } from './buy.ts'
 
 const buyerServers = [5020, 5021].map((port) => ({ host: '127.0.0.1', port }))
 const shops = ['https://shop.example', 'https://www.shop.example']

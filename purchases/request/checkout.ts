@@ -2,14 +2,14 @@
  * Runs the purchases that requests to this server have opened. Each is driven to its end even if
  * its client has gone. A server that stops waits for them.
  */
-import type { Card } from '../common/card.ts'
-import { type RequestDeadline, remainingMs } from '../common/deadline.ts'
-import { AppError } from '../common/errors.ts'
-import type { Tier } from '../common/fair-queue.ts'
-import { AddressSlots } from '../platform/http/rate-limit.ts'
-import type { Ports, Purchase, ReportProblem } from './ports.ts'
+import type { Card } from '../../common/card.ts'
+import { type RequestDeadline, remainingMs } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import type { Tier } from '../../common/fair-queue.ts'
+import { AddressSlots } from '../../platform/http/rate-limit.ts'
+import type { Ports, Purchase, ReportProblem } from '../ports.ts'
 import { settle } from './settle.ts'
-import { DRIVE_WITHIN_MS } from './timing.ts'
+import { DRIVE_WITHIN_MS } from '../timing.ts'
 import type { Permit, Turns } from './turns.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { refundDisagreement } from '../disagreements.ts'
+import { refundDisagreement } from './disagreements.ts'
 import type { Purchase } from '../ports.ts'
 
 it('a declined refund points to disputes only if the purchase was paid at Stripe', () => {

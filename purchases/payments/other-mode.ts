@@ -2,10 +2,10 @@
  * Keeps payments of the other mode away from Stripe, where a key sees only those of its own. It
  * would call them unknown, and their refunds would fail.
  */
-import { AppError } from '../common/errors.ts'
-import { type Mode, modeOfPayment } from '../common/ledger/modes.ts'
-import type { HostedPaymentClient } from '../integrations/stripe/client.ts'
-import { isTestKey, type StripeSettings } from '../integrations/stripe/config.ts'
+import { AppError } from '../../common/errors.ts'
+import { type Mode, modeOfPayment } from '../../common/ledger/modes.ts'
+import type { HostedPaymentClient } from '../../integrations/stripe/client.ts'
+import { isTestKey, type StripeSettings } from '../../integrations/stripe/config.ts'
 
 export const modeOfKey = ({ secretKey }: Pick<StripeSettings, 'secretKey'>): Mode =>
   isTestKey(secretKey) ? 'test' : 'live'

@@ -2,10 +2,10 @@
  * What was bought together with the items of a purchase, for its answer. The lookup runs beside the
  * purchase, which never waits for it. If it is late or fails, the answer names nothing.
  */
-import { LruMap } from '../common/lru-map.ts'
-import { AddressLimiter } from '../platform/http/rate-limit.ts'
-import type { Products } from '../roles/server/groups.ts'
-import type { Ports, Suggestion } from './ports.ts'
+import { LruMap } from '../../common/lru-map.ts'
+import { AddressLimiter } from '../../platform/http/rate-limit.ts'
+import type { Products } from '../../roles/server/groups.ts'
+import type { Ports, Suggestion } from '../ports.ts'
 
 /** Until then it is not looked up again. */
 const FRESH_MS = 10_000

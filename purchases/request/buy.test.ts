@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { hasWaited } from '../platform/http/limits.ts'
+import { hasWaited } from '../../platform/http/limits.ts'
 import { createBuy } from './buy.ts'
 
 it('a crowd that arrives for the line holds no places, and is looked up 64 at a time [W1]', async () => {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { AppError } from '../common/errors.ts'
+import { AppError } from '../../common/errors.ts'
 import { MATCHES_MAX, withPostcode } from './postcodes.ts'
 
 const delivery = { addressId: 'a', country: 'US', pickup: [], postage: [] }

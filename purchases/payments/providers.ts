@@ -2,9 +2,9 @@
  * Finds the provider that has the payment of a purchase. The purchase's record decides, not the
  * configuration, so earlier purchases can still be refunded after a change of provider.
  */
-import { AppError } from '../common/errors.ts'
-import { isAtPickup } from '../common/ledger/modes.ts'
-import type { HostedPayments, Providers, PurchasePayments } from './ports.ts'
+import { AppError } from '../../common/errors.ts'
+import { isAtPickup } from '../../common/ledger/modes.ts'
+import type { HostedPayments, Providers, PurchasePayments } from '../ports.ts'
 
 /** `checkout`: of the purchase. One without is paid with a card, at the payment service. */
 export function paymentsOf(

@@ -3,9 +3,9 @@
  * for each would take the time that the group needs for the purchases. So they share one call.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { HostPort } from '../common/host-port.ts'
-import { isRefused } from '../platform/refused.ts'
-import type { Customers } from '../roles/server/groups.ts'
+import type { HostPort } from '../../common/host-port.ts'
+import { isRefused } from '../../platform/refused.ts'
+import type { Customers } from '../../roles/server/groups.ts'
 
 const GATHER_MS = 100
 const TIMEOUT_MS = 6_000

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { AppError } from '../common/errors.ts'
+import { AppError } from '../../common/errors.ts'
 import { watchAvailability } from './availability.ts'
-import { watchPayments } from './payment-trouble.ts'
+import { watchPayments } from './trouble.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

@@ -1,12 +1,12 @@
 /** Finds the local zones of a buyer's postcode, which the products groups must not learn (J7). */
 import { z } from 'zod'
-import type { Deadline } from '../common/deadline.ts'
-import { AppError } from '../common/errors.ts'
-import type { Address } from '../common/orders/address.ts'
-import { localZoneOf } from '../common/orders/postcodes.ts'
-import type { Delivery } from '../common/orders/shipping.ts'
-import type { ZoneMatch } from '../db-products/api.ts'
-import type { ProductGroup } from '../roles/server/groups.ts'
+import type { Deadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import type { Address } from '../../common/orders/address.ts'
+import { localZoneOf } from '../../common/orders/postcodes.ts'
+import type { Delivery } from '../../common/orders/shipping.ts'
+import type { ZoneMatch } from '../../db-products/api.ts'
+import type { ProductGroup } from '../../roles/server/groups.ts'
 
 /** A seller may change the terms between the comparison and its use. */
 export const MATCHES_MAX = 3

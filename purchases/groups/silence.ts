@@ -6,10 +6,10 @@
  * every group in each of its rounds, so it finds out when the silence has ended.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { AppError, isOutage } from '../common/errors.ts'
-import type { Served } from '../platform/rpc/replica-client.ts'
-import type { ProductGroup } from '../roles/server/groups.ts'
-import { readProducts } from '../roles/server/readiness.ts'
+import { AppError, isOutage } from '../../common/errors.ts'
+import type { Served } from '../../platform/rpc/replica-client.ts'
+import type { ProductGroup } from '../../roles/server/groups.ts'
+import { readProducts } from '../../roles/server/readiness.ts'
 
 /** A group that has answered any call within this time, such as one for the cart, is not asked. */
 const TRUST_MS = 500

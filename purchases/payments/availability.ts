@@ -3,10 +3,10 @@
  * its card without an answer must keep its cart and its units until the service is back. That is
  * right during a restart, because the purchase then completes, but not for hours.
  */
-import { AppError } from '../common/errors.ts'
-import type { WatchedPayments } from './payment-trouble.ts'
-import type { Payments, Ports } from './ports.ts'
-import { SLOW_MS } from './timing.ts'
+import { AppError } from '../../common/errors.ts'
+import type { WatchedPayments } from './trouble.ts'
+import type { Payments, Ports } from '../ports.ts'
+import { SLOW_MS } from '../timing.ts'
 
 /** A service that has answered any call within this time is not asked. Nor is one that has failed. */
 const ASK_EVERY_MS = 500

@@ -1,17 +1,17 @@
 /** The clients of the payment providers, for buyer servers and for the operator's commands. */
-import { createPaymentClient, type PaymentClientOptions } from '../payment-soap/client.ts'
-import { type paymentConfig, paymentTls } from '../payment-soap/config.ts'
-import { loadSdk, type ReadLineage, type StripeOptions } from '../integrations/stripe/api.ts'
+import { createPaymentClient, type PaymentClientOptions } from '../../payment-soap/client.ts'
+import { type paymentConfig, paymentTls } from '../../payment-soap/config.ts'
+import { loadSdk, type ReadLineage, type StripeOptions } from '../../integrations/stripe/api.ts'
 import {
   createStripeClient,
   type Findings,
   type StripeClient,
-} from '../integrations/stripe/client.ts'
-import type { StripeConfig } from '../integrations/stripe/config.ts'
-import { Failures } from '../integrations/stripe/failures.ts'
-import type { ProcessConfig } from '../platform/config.ts'
+} from '../../integrations/stripe/client.ts'
+import type { StripeConfig } from '../../integrations/stripe/config.ts'
+import { Failures } from '../../integrations/stripe/failures.ts'
+import type { ProcessConfig } from '../../platform/config.ts'
 import { forKeyOf, modeOfKey } from './other-mode.ts'
-import type { Providers } from './ports.ts'
+import type { Providers } from '../ports.ts'
 
 export type ProvidersConfig = Pick<ProcessConfig, 'tls'> &
   Pick<ReturnType<typeof paymentConfig>, 'paymentUrl' | 'payment'> &

@@ -2,10 +2,10 @@
  * Tells a repeated request from a key that is used again for another cart. A fingerprint cannot do
  * that where the cart is part of what is asked, but not of the body.
  */
-import { AppError, type ErrorDetails } from '../common/errors.ts'
-import { type CartReply__Output, cartVersion } from '../db-customers/api.ts'
-import { moneyOf } from '../roles/server/wire.ts'
-import type { Purchase } from './ports.ts'
+import { AppError, type ErrorDetails } from '../../common/errors.ts'
+import { type CartReply__Output, cartVersion } from '../../db-customers/api.ts'
+import { moneyOf } from '../../roles/server/wire.ts'
+import type { Purchase } from '../ports.ts'
 
 /** The version that clients see and send back. */
 export function versionOf({

@@ -1,7 +1,7 @@
 /** Asks the customers group whose payments at Stripe are ours. A restore changes the answer. */
-import { AppError } from '../common/errors.ts'
-import type { CustomersClient } from '../db-customers/api.ts'
-import type { ReadLineage } from '../integrations/stripe/api.ts'
+import { AppError } from '../../common/errors.ts'
+import type { CustomersClient } from '../../db-customers/api.ts'
+import type { ReadLineage } from '../../integrations/stripe/api.ts'
 
 const WITHIN_MS = 10_000
 

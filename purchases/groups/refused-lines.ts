@@ -1,8 +1,8 @@
 /** Tells a buyer, by the names of the items, why they cannot be bought as they are in the cart. */
 import { z } from 'zod'
-import { AppError } from '../common/errors.ts'
-import { formatMoney } from '../common/money.ts'
-import type { Item__Output } from '../db-products/api.ts'
+import { AppError } from '../../common/errors.ts'
+import { formatMoney } from '../../common/money.ts'
+import type { Item__Output } from '../../db-products/api.ts'
 
 /** For an item whose products group does not answer. */
 export const UNKNOWN_ITEM_NAME = 'An item'
