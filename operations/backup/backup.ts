@@ -133,8 +133,7 @@ export async function copyAll(
   }
 }
 
-function positionsOf({ groups, ledger: { records } }: Snapshots): Positions | undefined {
-  if (records === undefined) return undefined
+function positionsOf({ groups, ledger: { records } }: Snapshots): Positions {
   return {
     ...Object.fromEntries(groups.map(({ of, index }) => [of.group, index])),
     ledger: records,

@@ -37,7 +37,7 @@ export type Header = {
   readonly salvaged?: Readonly<Partial<Record<ReplicaGroup['name'], string>>>
   /**
    * Of all parts, so that changes can follow. Formats 1 and 2 have none. Neither has a salvage, or a
-   * backup whose payment service does not count its records.
+   * backup that was taken while the payment service was still of 0.5.0.
    */
   readonly positions?: Positions | undefined
   readonly tables: Readonly<Partial<Record<ReplicaGroup['name'], readonly TableShape[]>>>

@@ -1,7 +1,7 @@
 /** Reads the ledger of the payment service, and fills an empty one. */
 import { type FileHandle, open, rm } from 'node:fs/promises'
-import { json } from 'node:stream/consumers'
 import type { Readable } from 'node:stream'
+import { json } from 'node:stream/consumers'
 import type { AxiosResponse } from 'axios'
 import { AppError, messageOf } from '../../common/errors.ts'
 import { API_KEY_HEADER } from '../../payment-soap/client.ts'
@@ -10,6 +10,7 @@ import { ledgerPath } from '../../payment-soap/ledger-client.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { unlessAborted } from '../../platform/abort.ts'
 import { createHttpClient, type HttpClient } from '../../platform/http/client.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { innerObjects } from './json-objects.ts'
 
@@ -21,8 +22,8 @@ const batchMax = 200
 
 export type LedgerSnapshot = {
   readonly payments: Iterable<ListedPayment> | AsyncIterable<ListedPayment>
-  /** The ledger's position. A running payment service of 0.5.0 does not name it. */
-  readonly records: number | undefined
+  /** The ledger's position. */
+  readonly records: number
 }
 
 /** For a line of a backup, and for a request when they are restored. */
@@ -73,7 +74,12 @@ export class PaymentLedger {
    */
   async openOnDisk(path: string, timeout: number): Promise<LedgerSnapshot> {
     const { data: answer, headers } = await this.#fetch(timeout)
-    const records = headers['agora-records']
+    // The reading below meets the error, too.
+    answer.on('error', () => undefined)
+    const records = Number(headers['agora-records'])
+    if (Number.isNaN(records)) {
+      throw new UsageError('The payment service is from before 0.6.0. Stop and start it first.')
+    }
     const save = async (): Promise<FileHandle> => {
       const file = await open(path, 'wx+', 0o600)
       this.#files.push(file)
@@ -85,15 +91,13 @@ export class PaymentLedger {
         await file.appendFile(value)
       }
     }
-    // The reading below meets the error, too.
-    answer.on('error', () => undefined)
     const saved = save()
     saved.catch(() => undefined)
     async function* payments(): AsyncGenerator<ListedPayment> {
       const chunks = (await saved).createReadStream({ start: 0, autoClose: false })
       yield* innerObjects(chunks) as AsyncIterable<ListedPayment>
     }
-    return { payments: payments(), records: records === undefined ? undefined : Number(records) }
+    return { payments: payments(), records }
   }
 
   /** Repeating it is harmless. Rejects with an AppError. */

@@ -28,7 +28,8 @@ import { type Group, groups } from './plan.ts'
 
 /**
  * Of the records, and of members.json and trial.json beside them. Those two cannot name it, because
- * a supervisor of 0.5.0 still reads them after a rolling upgrade. Without one: 1.
+ * the supervisor of the previous release still reads them after a rolling upgrade.
+ * A file without it is of version 1.
  */
 export const directoryVersion = 2
 

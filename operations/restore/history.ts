@@ -140,7 +140,8 @@ function inTrueOrder(backups: readonly Examined[], end: End | undefined): Examin
     higherFirst([...growthOf(a), a.takenAtMs], [...growthOf(b), b.takenAtMs])
   const sorted = [...others].sort(newerFirst)
   const top = numbered.find(({ found }) => found)
-  // A supervisor of 0.5.0 goes on taking backups after an upgrade, until it is restarted.
+  // Stored data: after an upgrade to 0.6.0, a supervisor of 0.5.0 went on taking backups without
+  // a serial, until it was restarted.
   const isLater = (one: Examined): boolean => {
     if (top === undefined || end === undefined || newerFirst(one, top) >= 0) return false
     const hasMore = higherFirst(growthOf(one), growthOf(top)) < 0

@@ -7,7 +7,6 @@ import type { Environment } from '../config-reader.ts'
 import { whyForeign } from '../private-folder.ts'
 import { RefusedFile, readTextLossily } from '../text-file.ts'
 import { type Assignment, parseSettings, type SettingsText, valuesOf } from './assignments.ts'
-import { renameGone } from './gone.ts'
 import { nearest, permanentVariables, variableNames } from './names.ts'
 import { misspelt, mistake, placeOf, problemsIn, type SettingsProblem } from './problems.ts'
 
@@ -84,8 +83,6 @@ export function addValues(
   environment: Record<string, string | undefined>,
   settings: Readonly<Record<string, string>>,
 ): void {
-  // A supervisor of 0.5.0 passes CONSORTIUM on as PARTNERS, and other variables as they were set.
-  if (environment[completeMark]) renameGone(environment)
   for (const [name, value] of Object.entries(settings)) environment[name] ??= value
   for (const name of Object.keys(environment)) {
     if (pathVariables.test(name)) environment[name] = expandHome(environment[name] ?? '')

@@ -58,7 +58,7 @@ export async function makeBackups(current: () => Cluster, stop: AbortSignal): Pr
   beginRemembering({ cluster: current(), config, store })
   const { intervalMs } = config
   const times = { configuredMs: intervalMs, intervalMs, tookMs: 0 }
-  let state: BackupsState = { ...times, isOnDataDisk: false, sendsChanges: true }
+  let state: BackupsState = { ...times, isOnDataDisk: false }
   const report = (news: Partial<BackupsState>): void => {
     const [before, now] = [state, { ...state, ...news }]
     state = now

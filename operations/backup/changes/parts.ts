@@ -1,5 +1,5 @@
 /** Asks the groups and the ledger what the store lacks, takes cuts, and fetches what lies between. */
-import { AppError, awaitsUpgrade, errorTable } from '../../../common/errors.ts'
+import { AppError, errorTable } from '../../../common/errors.ts'
 import type { Member } from '../../../common/host-port.ts'
 import type { Positions } from '../../../common/positions.ts'
 import type { LedgerChanges, LedgerCutReply, LedgerLine } from '../../../payment-soap/changes.ts'
@@ -125,7 +125,8 @@ export class Parts {
     }
     yield `${JSON.stringify({ part: 'ledger' })}\n`
     for (let after = from.ledger ?? 0; after < (upTo.ledger ?? 0);) {
-      const lines = await this.#askLedger<LedgerLine[]>('tail', { after, upTo: upTo.ledger })
+      const request = { after, upTo: upTo.ledger }
+      const lines = await this.#ledger.ask<LedgerLine[]>('tail', request, readTimeoutMs)
       if (lines.length === 0) {
         throw new AppError('UNAVAILABLE', { message: 'The ledger has lost payments' })
       }
@@ -151,7 +152,8 @@ export class Parts {
     const [customers, ...products] = this.#groups as [GroupCalls, ...GroupCalls[]]
     // Customers first, so that no group drops its tail for a head which customers does not have.
     const cuts = [await cutOf(customers), ...(await Promise.all(products.map(cutOf)))]
-    const ledger = this.#standstill ?? (await this.#askLedger<LedgerCutReply>('cut', { number }))
+    const ledger =
+      this.#standstill ?? (await this.#ledger.ask<LedgerCutReply>('cut', { number }, readTimeoutMs))
     const hasRestarted = ledger.run !== this.#ledgerRun
     this.#ledgerRun = ledger.run
     this.#number = Math.max(ledger.number, ...cuts.map((one) => one.number))
@@ -192,7 +194,7 @@ export class Parts {
     const wasLacking = this.#standstill !== undefined
     try {
       const timeoutMs = wasLacking ? callTimeoutMs : readTimeoutMs
-      const report = await this.#askLedger<LedgerChanges>('changes', { after, number }, timeoutMs)
+      const report = await this.#ledger.ask<LedgerChanges>('changes', { after, number }, timeoutMs)
       this.#standstill = undefined
       return report
     } catch (error) {
@@ -221,13 +223,6 @@ export class Parts {
       }
     }
     throw errors.find(({ details }) => details.awaitsUpgrade) ?? errors[0]
-  }
-
-  #askLedger<Answer>(path: string, body: object, timeoutMs = readTimeoutMs): Promise<Answer> {
-    return this.#ledger.ask<Answer>(path, body, timeoutMs).catch((error: AppError) => {
-      // The payment service of 0.5.0 has no such path.
-      throw error.details.notServed ? awaitsUpgrade(error) : error
-    })
   }
 }
 

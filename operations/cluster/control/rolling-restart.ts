@@ -9,7 +9,7 @@ import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.
 import { say } from '../../../roles/cli/output.ts'
 import { type Cluster, stopAndStart } from '../cluster.ts'
 import { type Group, groupCalled, isDatabaseGroup, planCluster, serviceOf } from '../plan.ts'
-import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
+import { checkSettingsFor, handSettingsTo, refusalOfSupervisor } from '../settings/apply.ts'
 import { currencyProblem } from '../preflight/currency.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
@@ -77,7 +77,10 @@ export async function restartRolling(
     say(`There is no ${only} on this machine. The processes are: ${[...names].join(' ')}`)
     return exitCodes.notFound
   }
-  const refusal = refusedSettings(targets, cluster)
+  const ofSupervisor = targets.map(({ part }) => refusalOfSupervisor(part)).find(Boolean)
+  const refusal = ofSupervisor
+    ? `${ofSupervisor}\nNothing was restarted.`
+    : refusedSettings(targets, cluster)
   if (refusal !== undefined) {
     say(refusal)
     return exitCodes.error

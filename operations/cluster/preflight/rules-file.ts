@@ -7,7 +7,6 @@ import { RulesError } from '../../../buyer/screening/rules.ts'
 import { readRules } from '../../../buyer/screening/screen.ts'
 import type { Cluster } from '../cluster.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
-import { mailServerProblems } from './mail-server.ts'
 
 export const howToCheckRules = 'to see what is wrong with it: ./agora screening test FILE'
 
@@ -38,9 +37,6 @@ export async function whyNoRestart(
   only = 'buyers',
   stale: ReadonlyMap<string, readonly string[]> = new Map(),
 ): Promise<string | undefined> {
-  // A running supervisor of 0.5.0 does not check this, and would stop a server that cannot return.
-  const [unheard] = only.startsWith('buyer') ? mailServerProblems(cluster) : []
-  if (unheard !== undefined) return `${unheard}\nNothing was restarted.`
   const invalid = withInvalidRules(await readStatus(cluster, 'buyers'))
   const keepsFile = (one: string): boolean => !stale.get(one)?.includes('SCREENING_RULES')
   const name = invalid.find((one) => [one, 'buyer', 'buyers'].includes(only) && keepsFile(one))

@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { chownSync, cpSync } from 'node:fs'
+import { chownSync, cpSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
@@ -12,7 +12,8 @@ import { ClusterDirectory, type ProcessRecord } from '../directory.ts'
 import { controlProcess } from '../control/control.ts'
 import { down } from '../control/down.ts'
 import { isPaused, isRunning, runningSupervisor, signalProcess } from './running.ts'
-import { writeSettingsRecord } from '../settings/record.ts'
+import { refusalOfSupervisor } from '../settings/apply.ts'
+import { stemOf, writeSettingsRecord } from '../settings/record.ts'
 import { up } from '../start/up.ts'
 import { linux, needs, root as asRoot } from '../../../platform/testing/needs.ts'
 
@@ -105,6 +106,22 @@ describe.each(recorded)('a process of another cluster with an id recorded by $by
     expect(isAlive(stranger)).toBe(true)
     expect(isPaused(stranger)).toBe(false)
   })
+})
+
+it('nothing is restarted under a supervisor from before 0.6.0', async () => {
+  const pid = await start(launcher, directory.path)
+  const supervisor = { pid, identity: processIdentity(pid) }
+  const child = await start(program, directory.path)
+  record(supervisor, { pid: child, identity: processIdentity(child) })
+  const settings = { file: join(otherFolder, '.env'), salt: '', shell: {}, flags: {}, latest: {} }
+  const own = { ...settings, supervisorIdentity: supervisor.identity, processes: {}, pending: [] }
+  writeSettingsRecord(directory, own)
+  expect(refusalOfSupervisor(directory)).toBeUndefined()
+
+  writeFileSync(`${stemOf(directory)}.json`, JSON.stringify({ version: 1, ...own }))
+  expect(refusalOfSupervisor(directory)).toMatch(/from before 0\.6\.0.*\nStop it, and start it/)
+  expect(await controlProcess(directory, 'restart', 'payment')).toBe(1)
+  expect(isAlive(child)).toBe(true)
 })
 
 describe.each([true, false])('a process of this cluster (with its identity: %s)', (isKnown) => {

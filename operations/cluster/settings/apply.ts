@@ -65,17 +65,17 @@ export function hasPendingSettings({ part, process }: Target): boolean {
 
 /** Undoes the last handSettingsTo() for the next start of the process. False if that fails. */
 export async function takeSettingsBack({ part, process }: Target): Promise<boolean> {
-  if (readSettingsRecord(part)?.canUndo !== true) return false
+  if (readSettingsRecord(part) === undefined) return false
   return (await ask(part, process.name, 'undo')) !== undefined
 }
 
 /**
  * A rolling upgrade does not replace the supervisor, so it may be much older than its processes.
- * One from before 0.5.0 keeps no record of settings, and would start them with outdated ones.
+ * One from before 0.6.0 would start them with outdated settings, or with variables that are gone.
  */
 export function refusalOfSupervisor(part: ClusterDirectory): string | undefined {
   if (runningSupervisor(part) === undefined || readSettingsRecord(part)) return undefined
-  return `${commandOf(part)} still runs an Agora from before 0.5.0, or belongs to another user.
+  return `${commandOf(part)} still runs an Agora from before 0.6.0, or belongs to another user.
 Stop it, and start it again (docs/operating/upgrade.md).`
 }
 

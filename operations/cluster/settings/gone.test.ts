@@ -1,10 +1,9 @@
-/** A variable that is gone is refused, unless Agora itself has stored it or passes it on. */
+/** A variable that is gone is refused, unless Agora itself has stored it. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { loadConfig } from '../../../platform/config.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
-import { completeMark, settingsIn } from '../../../platform/settings/env-file.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { existingCluster, joinedCluster, newCluster, withSettings } from '../cluster.ts'
 import { clusterConfig } from '../config.ts'
@@ -37,22 +36,11 @@ describe.each([
     const cluster = newCluster(temporaryFolder(), {})
     expect(() => withSettings(cluster, { [former]: value })).toThrow(refusal)
   })
-
-  it('has its effect in a process that a supervisor of 0.5.0 has started', () => {
-    const expected = load({ [name]: value })
-    expect(expected).not.toEqual(load({}))
-    const passedOn = (settings: Environment) =>
-      load(settingsIn('.', { [completeMark]: 'yes', ...settings }))
-    expect(passedOn({ [former]: value })).toEqual(expected)
-    expect(passedOn({ [former]: value, [name]: '' })).toEqual(expected)
-    expect(passedOn({ [former]: '', [name]: value })).toEqual(expected)
-  })
 })
 
-it('CONSORTIUM_SAME_DECIMALS is refused, unless a supervisor of 0.5.0 passes it on', () => {
+it('CONSORTIUM_SAME_DECIMALS is refused', () => {
   const given = { CONSORTIUM_SAME_DECIMALS: 'nord' }
   expect(() => load(given)).toThrow('no longer exists. Remove it.')
-  expect(load(settingsIn('.', { [completeMark]: 'yes', ...given }))).toEqual(load({}))
 })
 
 it('./agora portal sends PORTAL_KEY, and refuses PARTNER_KEY', () => {

@@ -9,7 +9,6 @@ import { refuseNewer } from '../../../common/newer-data.ts'
 import { writeFileAtomically } from '../../../platform/atomic-file.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
 import { makePrivateFolder, refuseForeign } from '../../../platform/private-folder.ts'
-import { renameGone } from '../../../platform/settings/gone.ts'
 import { readJson } from '../../../platform/text-file.ts'
 import type { ClusterDirectory } from '../directory.ts'
 
@@ -33,8 +32,6 @@ export type SettingsRecord = {
   readonly processes: Readonly<Record<string, Digests>>
   /** The processes that get other settings at their next start. */
   readonly pending: readonly string[]
-  /** It can give a process its former settings back. A running supervisor of 0.5.0 cannot. */
-  readonly canUndo?: true
 }
 
 /** The beginning of the path of each file about the supervisor of this part. */
@@ -44,17 +41,19 @@ export function stemOf({ runningSettings, group }: ClusterDirectory): string {
 
 export function writeSettingsRecord(part: ClusterDirectory, record: SettingsRecord): void {
   makePrivateFolder(part.runningSettings)
-  writeFileAtomically(`${stemOf(part)}.json`, `${JSON.stringify({ version, ...record })}\n`)
+  // `canUndo` says that this supervisor takes requests to undo, as each one since 0.6.0 does.
+  const stored = { version, ...record, canUndo: true }
+  writeFileAtomically(`${stemOf(part)}.json`, `${JSON.stringify(stored)}\n`)
 }
 
 export function removeSettingsRecord(part: ClusterDirectory): void {
   rmSync(`${stemOf(part)}.json`, { force: true })
 }
 
-/** Undefined: the supervisor is from before 0.5.0, or of another user. Throws NewerData. */
+/** Undefined: the supervisor is from before 0.6.0, or of another user. Throws NewerData. */
 export function readSettingsRecord(part: ClusterDirectory): SettingsRecord | undefined {
   const path = `${stemOf(part)}.json`
-  let stored: SettingsRecord & { readonly version: number }
+  let stored: SettingsRecord & { readonly version: number; readonly canUndo?: true }
   try {
     refuseForeign(path)
     stored = Object(readJson(path))
@@ -63,8 +62,7 @@ export function readSettingsRecord(part: ClusterDirectory): SettingsRecord | und
   }
   refuseNewer(path, { found: stored.version, known: version })
   const isOwn = stored.supervisorIdentity === part.readRecord()?.supervisorIdentity
-  if (!isOwn || stored.version !== version) return undefined
-  return { ...stored, shell: renameGone({ ...stored.shell }) }
+  return isOwn && stored.version === version && stored.canUndo ? stored : undefined
 }
 
 /** A blank value means the same as none, and has no digest. */

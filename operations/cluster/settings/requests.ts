@@ -57,9 +57,7 @@ export function takeRequests(part: ClusterDirectory): Request[] {
     return {
       name: name || undefined,
       isUndo: kind === 'undo',
-      // The commands of 0.5.0 expect `warnings`.
-      answer: (answer: Answer) =>
-        writeFileAtomically(answerPath, JSON.stringify({ ...answer, warnings: [] })),
+      answer: (answer: Answer) => writeFileAtomically(answerPath, JSON.stringify(answer)),
     }
   })
 }

@@ -108,7 +108,6 @@ export class SettingsKeeper {
         [...this.#running].map(([name, { values }]) => [name, digests(values)]),
       ),
       pending: [...this.#pending.keys()],
-      canUndo: true,
     }
     const text = JSON.stringify(record)
     if (text !== this.#saved) writeSettingsRecord(this.#part, record)

@@ -20,8 +20,6 @@ const stateSchema = z.object({
   isOnDataDisk: z.boolean(),
   /** What has gone wrong at the last try, in sentences. */
   problem: z.string().optional(),
-  /** A supervisor of 0.5.0, which outlasts a rolling restart, sends none. */
-  sendsChanges: z.literal(true).optional(),
   /** Why the last changes could not be sent, in sentences. */
   changesProblem: z.string().optional(),
   /** The same for the pictures of a bucket, and how many of them the store lacks. */
@@ -62,7 +60,9 @@ export function lastBackupsState(dataDir: string): BackupsState | undefined {
 export function saveBackupsState(dataDir: string, state: BackupsState): void {
   try {
     makePrivateFolder(workFolderIn(dataDir))
-    writeFileAtomically(backupsStatePath(dataDir), `${JSON.stringify({ version, ...state })}\n`)
+    // Without `sendsChanges`, the `status` of 0.6.0 would warn that this process is not upgraded.
+    const stored = { version, ...state, sendsChanges: true }
+    writeFileAtomically(backupsStatePath(dataDir), `${JSON.stringify(stored)}\n`)
   } catch {
     // The next try writes it again.
   }

@@ -13,8 +13,7 @@ import { situationOf, warningsIn, withWarnings } from './warnings.ts'
 
 const nowMs = Date.parse('2030-03-01T12:00:00Z')
 const probe = { ready: true, answered: true, reason: '', tookMs: 1 }
-const older = { configuredMs: 3_600_000, intervalMs: 3_600_000, tookMs: 900, isOnDataDisk: false }
-const onDuty = { ...older, sendsChanges: true } as const
+const onDuty = { configuredMs: 3_600_000, intervalMs: 3_600_000, tookMs: 900, isOnDataDisk: false }
 
 function replica(name: string, told: Partial<ReplicaStatus>): ProcessStatus {
   const group = name.startsWith('customers') ? 'customers' : 'products'
@@ -46,12 +45,6 @@ describe('what a restore would lose', () => {
     expect(notes([replica('customers-0', waiting(0)), replica('products-0', waiting(0))])).toEqual([
       'backups: a restore now would lose nothing',
     ])
-  })
-
-  it('is a warning as long as a supervisor of 0.5.0 takes the backups', () => {
-    expect(String(notes([replica('customers-0', {})], { backups: older }))).toMatch(
-      /warning: changes do not reach the store: .* is not upgraded/,
-    )
   })
 
   it('is the changes of all groups, and the pictures', () => {

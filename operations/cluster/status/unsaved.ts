@@ -78,11 +78,7 @@ function isLate({ changes, sinceMs, hasBackup }: AtRisk, sending: Sending): bool
 export function unsavedWarnings(atRisk: AtRisk | undefined, sending: Sending): Warning[] {
   const { state } = sending
   const all: Warning[] = []
-  if (state !== undefined && state.sendsChanges === undefined) {
-    const found =
-      'changes do not reach the store: the process that takes the backups is not upgraded'
-    all.push({ kind: 'backup', found, advice: 'after the rolling restart, stop and start it once' })
-  } else if (atRisk !== undefined && isLate(atRisk, sending)) {
+  if (atRisk !== undefined && isLate(atRisk, sending)) {
     const found = [`changes do not reach the store: ${describeAtRisk(atRisk)}`]
     if (state?.changesProblem !== undefined) found.push(state.changesProblem)
     all.push({ kind: 'backup', found: found.join('. '), advice: adviceFor(state) })

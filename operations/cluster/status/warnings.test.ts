@@ -38,7 +38,6 @@ describe('backups', () => {
   })
 
   const hourly = {
-    sendsChanges: true as const,
     configuredMs: 3_600_000,
     intervalMs: 3_600_000,
     tookMs: 900,
