@@ -27,6 +27,12 @@ it('takes a time as the commands print it, and names its zone', () => {
   expect(parseUntil('Now')).toBe('now')
 })
 
+it.each(['JST-9', 'UTC+3', ''])('takes a printed time also if TZ="%s" names no zone', (zone) => {
+  vi.stubEnv('TZ', zone)
+  const iso = '2027-01-04T21:30:52.000Z'
+  expect(parseUntil(shownTime(iso))).toBe(Date.parse(iso))
+})
+
 it.each([
   '',
   '2027-01-04',

@@ -1,5 +1,4 @@
 /** Reads the time that follows `--until`, and writes times so that nobody mistakes their zone. */
-import { DAY_MS } from '../../../common/time.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { shownTime } from '../../../roles/cli/output.ts'
 
@@ -21,7 +20,7 @@ export function parseUntil(text: string): Until {
   const iso = `${day}T${hour.padStart(2, '0')}:${minute}:${second}.${ms}Z`
   // This also refuses February 30, which Date would turn into a day in March.
   if (new Date(iso).toJSON() !== iso) throw noTime(text)
-  if (zone === undefined) return inLocalZone(iso, text)
+  if (zone === undefined) return inLocalZone(iso.slice(0, -1), text)
   const [, sign, hours = 0, minutes = 0] = /^([+-])(\d\d):?(\d\d)?$/.exec(zone) ?? []
   if (Number(hours) > 14 || Number(minutes) > 59) throw noTime(text)
   const offsetMinutes = (sign === '-' ? -1 : 1) * (60 * Number(hours) + Number(minutes))
@@ -36,25 +35,26 @@ function noTime(text: string): UsageError {
 }
 
 /** Where the clocks change, a reading of them may mean two moments, or none. */
-function inLocalZone(iso: string, text: string): number {
-  const readingMs = Date.parse(iso)
-  const offsetAt = (unixMs: number): number => new Date(unixMs).getTimezoneOffset() * MINUTE_MS
-  const offsets = new Set([offsetAt(readingMs - DAY_MS), offsetAt(readingMs + DAY_MS)])
-  const [first, second] = [...offsets]
-    .map((offsetMs) => readingMs + offsetMs)
-    .filter((unixMs) => unixMs - offsetAt(unixMs) === readingMs)
-  if (first === undefined) {
+function inLocalZone(reading: string, text: string): number {
+  const zone = zoneName()
+  // Temporal would take a TZ such as JST-9 for UTC. Date gives it a fixed offset, as in our output.
+  if (zone === undefined || zone === 'Etc/Unknown') return Date.parse(reading)
+  const clock = Temporal.PlainDateTime.from(reading)
+  const first = clock.toZonedDateTime(zone, { disambiguation: 'earlier' })
+  const second = clock.toZonedDateTime(zone, { disambiguation: 'later' })
+  if (first.equals(second)) return first.epochMilliseconds
+  if (!first.toPlainDateTime().equals(clock)) {
     throw new UsageError(
-      `There was no ${text} in ${localZone()}, because the clocks went forward. Give another time.`,
+      `There was no ${text} in ${zone}, because the clocks went forward. Give another time.`,
     )
   }
-  if (second === undefined) return first
-  throw new UsageError(`${text} came twice in ${localZone()}, because the clocks went back. Say which you mean:
-  The first:   --until ${new Date(first).toISOString()}
-  The second:  --until ${new Date(second).toISOString()}`)
+  throw new UsageError(`${text} came twice in ${zone}, because the clocks went back. Say which you mean:
+  The first:   --until ${new Date(first.epochMilliseconds).toISOString()}
+  The second:  --until ${new Date(second.epochMilliseconds).toISOString()}`)
 }
 
-const localZone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC'
+const zoneName = (): string | undefined => new Intl.DateTimeFormat().resolvedOptions().timeZone
+const localZone = (): string => zoneName() ?? 'UTC'
 
 /** `2027-01-04 22:30:52 (Europe/Berlin)` */
 export function timeWithZone(unixMs: number): string {
