@@ -2,20 +2,21 @@
  * Audits a running marketplace. It changes nothing and pauses nobody. It reads page by page, and
  * keeps only the differences.
  */
+import type { LostTotal } from '../../common/lost-payments.ts'
+import { countLost, readLost } from '../../office/work/money/lost/records.ts'
+import { closing } from '../../platform/closing.ts'
+import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
+import { modeOfKey } from '../../purchases/payments/other-mode.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { withDeadline } from '../cluster/office/calls.ts'
 import { replicaGroups } from '../cluster/plan.ts'
-import { modeOfKey } from '../../purchases/payments/other-mode.ts'
-import type { LostTotal } from '../../common/lost-payments.ts'
-import { countLost, readLost } from '../../office/work/money/lost/records.ts'
-import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
 import type { Difference } from './difference.ts'
 import { ownShareIn, type Terms, unexplainedIn } from './equation.ts'
 import { type AuditOptions, Findings } from './findings.ts'
 import { AuditedGroup } from './group.ts'
 import { type AuditedLedger, openLedger } from './ledger.ts'
-import { statements } from './partners.ts'
 import { openCustomers, openOwnRecords } from './own-records.ts'
+import { statements } from './partners.ts'
 import { AuditedStripe } from './stripe.ts'
 import { subjectsOf } from './subjects.ts'
 
@@ -52,23 +53,18 @@ export async function audit(
   cluster: Pick<Cluster, 'config'>,
   options: Options = {},
 ): Promise<AuditReport> {
-  const sources = openSources(cluster)
+  using sources = closing(openSources(cluster))
   const { ledger } = sources
   const stripe = options.stripe ?? sources.stripe
   const groups = [sources.customers, ...sources.products]
   const findings = new Findings(options)
   const skipped = new Set<string>()
-  let lostPayments: LostTotal
-  try {
-    findings.add(await ledgerFile(ledger))
-    for (const subject of subjectsOf({ ...sources, stripe })) await findings.goThrough(subject)
-    if (stripe && !options.stripe) findings.add(await stripe.problems())
-    await findings.goThrough(statements(cluster, findings.statements, (one) => skipped.add(one)))
-    findings.add(groups.flatMap((group) => group.stoppedAsWrong()))
-    lostPayments = await sources.countLost()
-  } finally {
-    sources.close()
-  }
+  findings.add(await ledgerFile(ledger))
+  for (const subject of subjectsOf({ ...sources, stripe })) await findings.goThrough(subject)
+  if (stripe && !options.stripe) findings.add(await stripe.problems())
+  await findings.goThrough(statements(cluster, findings.statements, (one) => skipped.add(one)))
+  findings.add(groups.flatMap((group) => group.stoppedAsWrong()))
+  const lostPayments = await sources.countLost()
   for (const [name, why] of groups.flatMap(({ leftOut }) => leftOut)) {
     skipped.add(`${name} was not compared: ${why}`)
   }

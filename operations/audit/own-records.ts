@@ -1,16 +1,14 @@
 /** Opens what Stripe has on record about this marketplace, without others that have its name. */
-import { lineageIn } from '../../purchases/payments/lineage.ts'
 import { createCustomersClient, type CustomersClient } from '../../db-customers/api.ts'
 import { openStripeRecords, type StripeRecords } from '../../integrations/stripe/records.ts'
-import { createLogger } from '../../platform/observability/log.ts'
+import { lineageIn } from '../../purchases/payments/lineage.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { asOperator } from '../cluster/operator.ts'
 
 const timeoutMs = 30_000
 
 export function openCustomers({ config }: Pick<Cluster, 'config'>): CustomersClient {
-  const { customerDbs: members, clusterSecret: secret, dataDir } = config
-  const logger = createLogger({ name: 'operator', level: 'silent' })
-  return createCustomersClient({ members, secret, dataDir, logger })
+  return createCustomersClient({ members: config.customerDbs, ...asOperator(config) })
 }
 
 /** Undefined without a key. */

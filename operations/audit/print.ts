@@ -16,7 +16,7 @@ type Flags = { readonly dataDir?: string; readonly json?: boolean }
 export async function printAudit({ dataDir, json = false }: Flags): Promise<ExitCode> {
   const cluster = await withPresentMembers(operatorCluster(dataDir))
   let soFar = ''
-  const done = progress.begin(() => `Auditing the marketplace${soFar}`)
+  using _progress = progress.during(() => `Auditing the marketplace${soFar}`)
   try {
     const onProgress = ({ purchases, items }: AuditReport['covered']): void => {
       soFar = `: ${purchases} purchases, ${items} items`
@@ -29,8 +29,6 @@ export async function printAudit({ dataDir, json = false }: Flags): Promise<Exit
     if (!(error instanceof AppError)) throw error
     say(`${error.message}\nThe audit is not complete. Check the cluster: ./agora status`)
     return isRetryable(error) ? exitCodes.unavailable : exitCodes.error
-  } finally {
-    done()
   }
 }
 

@@ -4,16 +4,17 @@ import { constants } from 'node:os'
 import process from 'node:process'
 import { AppError, errorTable } from '../../common/errors.ts'
 import type { Positions } from '../../common/positions.ts'
+import { closingAll } from '../../platform/closing.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { isHalt } from '../../replication/halt/halt.ts'
 import { say } from '../../roles/cli/output.ts'
-import { isOnDataDisk } from './automatic/marketplace.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { refuseMisfits } from '../cluster/groups/parts.ts'
 import { reportedSettings } from '../cluster/preflight/currency.ts'
 import { groupsWithoutMajority, salvageAdvice } from '../cluster/status/lost-majority.ts'
 import { readStatus } from '../cluster/status/status.ts'
 import { type Failures, fromAnyMember, MemberFailed } from './any-member.ts'
+import { isOnDataDisk } from './automatic/marketplace.ts'
 import { checkRoomForNext, recordBackup } from './completed.ts'
 import { allReady, GroupCopy, type GroupRows } from './copy-group.ts'
 import { BackupWriter, formatVersion, type Header, type Totals } from './file.ts'
@@ -90,7 +91,7 @@ export async function copyAll(
   await refuseMisfits(cluster)
   const groups = callAllGroups(cluster)
   const ledger = new PaymentLedger(cluster)
-  const opened: { close(): void }[] = [...groups, ledger]
+  using opened = closingAll<{ close(): void }[]>([...groups, ledger])
   try {
     const { currency } = cluster.config
     // Those of the data: the settings here may be a mere default.
@@ -128,8 +129,6 @@ export async function copyAll(
     if (!(error instanceof AppError && errorTable[error.code].retry === 'elsewhere')) throw error
     const advice = isHalt(error) ? haltedAdvice : await adviceOnGroups(cluster)
     throw new AppError(error.code, { message: `${error.message}\n${advice}`, cause: error })
-  } finally {
-    for (const one of opened) one.close()
   }
 }
 

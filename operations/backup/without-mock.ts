@@ -5,9 +5,10 @@
 import { AppError } from '../../common/errors.ts'
 import { createProductsClient, eachGroup } from '../../db-products/api.ts'
 import { connectToLedger } from '../../payment-soap/ledger-client.ts'
-import { createLogger } from '../../platform/observability/log.ts'
+import { closing, closingAll } from '../../platform/closing.ts'
 import { within } from '../../roles/parts/parts.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { asOperator } from '../cluster/operator.ts'
 import { replicaGroups } from '../cluster/plan.ts'
 
 const timeoutMs = 10_000
@@ -16,29 +17,23 @@ const timeoutMs = 10_000
 export async function canDoWithoutMock({ config }: Cluster, error: unknown): Promise<boolean> {
   if (!(error instanceof AppError && error.code === 'PAYMENT_UNAVAILABLE')) return false
   const [, ...groups] = replicaGroups(config).map(({ members }) => members)
-  const logger = createLogger({ name: 'operator', level: 'silent' })
-  const options = { groups, secret: config.clusterSecret, dataDir: config.dataDir, logger }
-  const products = eachGroup(options).map(createProductsClient)
-  try {
-    const deadline = within(timeoutMs)
-    const sums = await Promise.allSettled(
-      products.map((group) => group.getLedgerSums({ context: {} }, { deadline })),
-    )
-    return sums.some((one) => one.status === 'fulfilled' && one.value.isLive)
-  } finally {
-    for (const group of products) group.close()
-  }
+  using products = closingAll(
+    eachGroup({ groups, ...asOperator(config) }).map(createProductsClient),
+  )
+  const deadline = within(timeoutMs)
+  const sums = await Promise.allSettled(
+    products.map((group) => group.getLedgerSums({ context: {} }, { deadline })),
+  )
+  return sums.some((one) => one.status === 'fulfilled' && one.value.isLive)
 }
 
 /** Asks the mock, for a backup that has no place in a store. */
 export async function mustLeaveOutLedger(cluster: Cluster): Promise<boolean> {
-  const ledger = connectToLedger(cluster.config)
+  using ledger = closing(connectToLedger(cluster.config))
   try {
     await ledger.read(within(timeoutMs))
     return false
   } catch (error) {
     return await canDoWithoutMock(cluster, error)
-  } finally {
-    ledger.close()
   }
 }

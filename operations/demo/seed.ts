@@ -4,14 +4,15 @@
  */
 import { assert } from '../../common/assert.ts'
 import { standardDecimals } from '../../common/money.ts'
+import { closing } from '../../platform/closing.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { progress } from '../../platform/terminal/progress.ts'
-import { createSellerClient } from '../../seller/api.ts'
-import { sendItems } from '../../seller/import/send.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { ServerAddresses } from '../../roles/cli/context.ts'
 import { reportFailure } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
+import { createSellerClient } from '../../seller/api.ts'
+import { sendItems } from '../../seller/import/send.ts'
 import type { DemoServers } from './activity.ts'
 import { generatedItem } from './generated.ts'
 import { demoPassword, type DemoSeller, demoSellers } from './items.ts'
@@ -64,18 +65,14 @@ export async function seed(
   const startedAtMs = performance.now()
   const sellers = demoSellers().filter((_, place) => takes(place))
   const add = async (seller: DemoSeller): Promise<number> => {
-    const client = createSellerClient({ ...patient, servers, ca, onCall })
-    try {
-      const currency = await logInAsDemo(client, { username: seller.username, name: seller.name })
-      const currencyDecimals = client.currencyDecimals ?? standardDecimals(currency)
-      const added = await stock(client, seller.offers, { currency, currencyDecimals, withPictures })
-      await setTerms(client, seller.username, { currency, currencyDecimals })
-      await setLegalDetails(client, seller)
-      await client.logout()
-      return added
-    } finally {
-      client.close()
-    }
+    using client = closing(createSellerClient({ ...patient, servers, ca, onCall }))
+    const currency = await logInAsDemo(client, { username: seller.username, name: seller.name })
+    const currencyDecimals = client.currencyDecimals ?? standardDecimals(currency)
+    const added = await stock(client, seller.offers, { currency, currencyDecimals, withPictures })
+    await setTerms(client, seller.username, { currency, currencyDecimals })
+    await setLegalDetails(client, seller)
+    await client.logout()
+    return added
   }
   const [first] = sellers
   // Alone, so that the first item always gets the id 2-1, which the examples in the help use.

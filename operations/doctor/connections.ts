@@ -1,12 +1,13 @@
 /** Checks for each pair of replicas of a group whether one reaches the other. */
 import { formatHostPort } from '../../common/host-port.ts'
+import { closing } from '../../platform/closing.ts'
 import { connectionProblem } from '../../platform/connection.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
 import { groupDefinition } from '../../replication/operator/service.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { type PlannedProcess, planCluster, replicaGroups, serviceOf } from '../cluster/plan.ts'
-import type { ProcessStatus } from '../cluster/status/status.ts'
+import { planCluster, type PlannedProcess, replicaGroups, serviceOf } from '../cluster/plan.ts'
 import { error, type Finding, ok } from '../cluster/preflight/finding.ts'
+import type { ProcessStatus } from '../cluster/status/status.ts'
 
 /** How one process reaches another. */
 export type Path = {
@@ -53,7 +54,7 @@ async function pathsFrom(
   members: readonly PlannedProcess[],
 ): Promise<Path[]> {
   const others = members.filter((member) => member !== from)
-  const client = new RpcClient(from, from)
+  using client = closing(new RpcClient(from, from))
   try {
     const request = { addresses: others.map(({ host, port }) => ({ host, port })) }
     const deadline = { atUnixMs: Date.now() + timeoutMs }
@@ -63,8 +64,6 @@ async function pathsFrom(
     })
   } catch {
     return []
-  } finally {
-    client.close()
   }
 }
 

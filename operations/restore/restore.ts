@@ -9,19 +9,12 @@ import { isDeepStrictEqual } from 'node:util'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
+import { closingAll } from '../../platform/closing.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
-import type { Cluster } from '../cluster/cluster.ts'
-import { areOfOneMarketplace, endWaiting, takeLedger } from '../settle/binding.ts'
-import { settlePartnersSales } from '../settle/partners-sales.ts'
-import { formatSettled, nothingSettled } from '../settle/report.ts'
-import { settle } from '../settle/settle.ts'
 import { summaryOf } from '../backup/backup.ts'
-import { fillCommand, rowsCommands } from './commands.ts'
-import { withDecimals } from './decimals.ts'
 import type { Header, Totals } from '../backup/file.ts'
-import { requireFit } from './fit.ts'
 import { callAllGroups, type GroupCalls } from '../backup/group-calls.ts'
 import {
   aboutOpenOrders,
@@ -34,8 +27,16 @@ import {
   momentOf,
 } from '../backup/lost-time.ts'
 import { inBatches, PaymentLedger } from '../backup/payments.ts'
-import { restorePictures } from './pictures.ts'
 import { readBackup } from '../backup/read.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { areOfOneMarketplace, endWaiting, takeLedger } from '../settle/binding.ts'
+import { settlePartnersSales } from '../settle/partners-sales.ts'
+import { formatSettled, nothingSettled } from '../settle/report.ts'
+import { settle } from '../settle/settle.ts'
+import { fillCommand, rowsCommands } from './commands.ts'
+import { withDecimals } from './decimals.ts'
+import { requireFit } from './fit.ts'
+import { restorePictures } from './pictures.ts'
 
 export type Contents = {
   readonly header: Header
@@ -141,42 +142,38 @@ export async function fillAll(
   options: RestoreOptions,
 ): Promise<Filled> {
   let doing = `Reading ${path}`
-  const done = progress.begin(() => doing)
   // The order in which they are filled.
   const groups = callAllGroups(cluster).reverse()
   const ledger = new PaymentLedger(cluster)
-  try {
-    const contents = await readContents(path)
-    if (!areOfOneMarketplace(contents.marketplaces)) {
-      throw new UsageError(
-        `${path} was salvaged from the parts of two marketplaces, and nothing was changed. Salvage ` +
-          'again without the foreign group or backup.',
-      )
-    }
-    const header = await withDecimals(contents.header, path, cluster.config)
-    const gap = options.gap ?? gapSince(momentOf(header))
-    const empty = await groupsToFill(groups, header)
-    const restorePayments = () =>
-      (options.keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
-    if (empty.length === 0) {
-      const isWaiting = await takeLedger(cluster, restorePayments)
-      return { contents, gap, wasRestored: true, wasInterrupted: isWaiting }
-    }
-    doing = 'Restoring the payments'
-    await restorePayments()
-    await sendRows(path, header, empty, (rows) => {
-      doing = `Sending the rows: ${rows} of ${rowsIn(contents.totals)}`
-    })
-    for (const group of empty) {
-      doing = `Filling the ${group.group} group`
-      await fill(group, contents, gap)
-    }
-    await takeLedger(cluster)
-    return { contents, gap, wasRestored: false, wasInterrupted: false }
-  } finally {
-    done()
-    for (const one of [...groups, ledger]) one.close()
+  using _clients = closingAll([...groups, ledger])
+  using _progress = progress.during(() => doing)
+  const contents = await readContents(path)
+  if (!areOfOneMarketplace(contents.marketplaces)) {
+    throw new UsageError(
+      `${path} was salvaged from the parts of two marketplaces, and nothing was changed. Salvage ` +
+        'again without the foreign group or backup.',
+    )
   }
+  const header = await withDecimals(contents.header, path, cluster.config)
+  const gap = options.gap ?? gapSince(momentOf(header))
+  const empty = await groupsToFill(groups, header)
+  const restorePayments = () =>
+    (options.keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
+  if (empty.length === 0) {
+    const isWaiting = await takeLedger(cluster, restorePayments)
+    return { contents, gap, wasRestored: true, wasInterrupted: isWaiting }
+  }
+  doing = 'Restoring the payments'
+  await restorePayments()
+  await sendRows(path, header, empty, (rows) => {
+    doing = `Sending the rows: ${rows} of ${rowsIn(contents.totals)}`
+  })
+  for (const group of empty) {
+    doing = `Filling the ${group.group} group`
+    await fill(group, contents, gap)
+  }
+  await takeLedger(cluster)
+  return { contents, gap, wasRestored: false, wasInterrupted: false }
 }
 
 /** Reads the whole file, so that damage is found before anything is restored. */

@@ -33,8 +33,8 @@ export type Source = { readonly found: Found; readonly changes: Changes | undefi
 
 /** That of an interrupted restore, if there is one. Throws UsageError, NewerData or AppError. */
 export async function findSource(directory: ClusterDirectory, wanted: Wanted): Promise<Source> {
-  const done = progress.begin(() => 'Looking for the backup')
-  return await (resume(directory, wanted) ?? choose(wanted)).finally(done)
+  using _progress = progress.during(() => 'Looking for the backup')
+  return await (resume(directory, wanted) ?? choose(wanted))
 }
 
 const msOf = (until: Until | undefined): number | undefined => (until === 'now' ? undefined : until)

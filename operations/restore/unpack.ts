@@ -24,18 +24,14 @@ export async function unpack(found: Found, options: Unpacking): Promise<Rolled> 
   const { key, store, path, untilMs, signal } = options
   const workFolder = dirname(path)
   let doing = 'Decrypting the backup'
-  const done = progress.begin(() => doing)
-  try {
-    makePrivateFolder(workFolder)
-    const { sha256, takenAt, serial, totals } = await unseal(found.open(), key, path)
-    if (sha256 !== found.manifest.sha256) {
-      throw new DamagedBackup(`${found.name} was replaced while it was read.`)
-    }
-    signal.throwIfAborted()
-    if (store === undefined) return { reachedAtMs: Date.parse(takenAt), serial, pieces: 0, totals }
-    doing = 'Applying the changes since the backup'
-    return await rollForward({ found, store, key, path, workFolder, untilMs, signal })
-  } finally {
-    done()
+  using _progress = progress.during(() => doing)
+  makePrivateFolder(workFolder)
+  const { sha256, takenAt, serial, totals } = await unseal(found.open(), key, path)
+  if (sha256 !== found.manifest.sha256) {
+    throw new DamagedBackup(`${found.name} was replaced while it was read.`)
   }
+  signal.throwIfAborted()
+  if (store === undefined) return { reachedAtMs: Date.parse(takenAt), serial, pieces: 0, totals }
+  doing = 'Applying the changes since the backup'
+  return await rollForward({ found, store, key, path, workFolder, untilMs, signal })
 }

@@ -2,34 +2,35 @@
  * Settles a marketplace whose parts were restored from different moments. The audit finds the
  * purchases to settle, and a second one what is left. It can be repeated at any time.
  */
-import type { Cluster } from '../cluster/cluster.ts'
-import { refuseMisfits } from '../cluster/groups/parts.ts'
-import { withDeadline, withOffice } from '../cluster/office/calls.ts'
 import { AppError } from '../../common/errors.ts'
-import { commandLineCall } from '../../office/work/office.ts'
+import type { UndonePurchase } from '../../common/lost-payments.ts'
 import { beginEntry } from '../../office/work/audit-log.ts'
 import { requireState } from '../../office/work/money/lost/decide.ts'
 import {
-  type Followed,
   followAll,
+  type Followed,
   modeOf,
   type ProviderCall,
 } from '../../office/work/money/lost/provider.ts'
-import { countLostUnits } from '../../office/work/money/lost/stock.ts'
 import { advanceLost, type LostPayment, readLost } from '../../office/work/money/lost/records.ts'
+import { countLostUnits } from '../../office/work/money/lost/stock.ts'
+import { commandLineCall } from '../../office/work/office.ts'
+import { closingAll } from '../../platform/closing.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult } from '../../roles/cli/output.ts'
-import { type AuditReport, audit, openSources } from '../audit/audit.ts'
+import { audit, type AuditReport, openSources } from '../audit/audit.ts'
 import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
 import type { GroupViews } from '../audit/group.ts'
 import { openOwnRecords } from '../audit/own-records.ts'
 import { listAtStripe, purchases } from '../audit/purchases.ts'
 import { asNumbers, keysOf, type Sources } from '../audit/sources.ts'
 import { callAllGroups } from '../backup/group-calls.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { refuseMisfits } from '../cluster/groups/parts.ts'
+import { withDeadline, withOffice } from '../cluster/office/calls.ts'
 import { adviceOn, adviceWithoutBooks, portalOrderAdvice } from './advice.ts'
 import { endWaiting, requireSettleable } from './binding.ts'
-import type { UndonePurchase } from '../../common/lost-payments.ts'
 import { voidOtherCheckouts } from './checkouts.ts'
 import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
 import { giveBack } from './give-back.ts'
@@ -58,7 +59,7 @@ type SettleOptions = {
  * service does not answer.
  */
 export async function settle(cluster: Cluster, options: SettleOptions): Promise<SettleReport> {
-  const done = progress.begin(() => 'Settling the purchases')
+  using _progress = progress.during(() => 'Settling the purchases')
   try {
     await requireCustomers(cluster)
     const isRestored = await requireSettleable(cluster)
@@ -77,8 +78,6 @@ export async function settle(cluster: Cluster, options: SettleOptions): Promise<
     if (!(cause instanceof AppError)) throw cause
     const message = `${cause.message}\nNot all purchases are settled. To go on: ./agora settle`
     throw new AppError(cause.code, { message, cause })
-  } finally {
-    done()
   }
 }
 
@@ -128,12 +127,8 @@ async function booksIfLost(id: string, sources: Sources): Promise<PurchaseBooks 
 /** A restore fills that group last. Until then, every seller and every purchase seems lost. */
 async function requireCustomers(cluster: Cluster): Promise<void> {
   if (cluster.config.engines.customers === 'postgres') return
-  const groups = callAllGroups(cluster)
-  try {
-    if (!(await groups[0]?.describeTarget(''))?.isEmpty) return
-  } finally {
-    for (const group of groups) group.close()
-  }
+  using groups = closingAll(callAllGroups(cluster))
+  if (!(await groups[0]?.describeTarget(''))?.isEmpty) return
   throw new UsageError(
     'The customers group has no data, and nothing was changed. If a restore was interrupted, ' +
       'repeat it.',
@@ -150,12 +145,9 @@ async function withParts<Result>(
 ): Promise<Result> {
   const [sources, steps] = [openSources(cluster), connectSteps(cluster)]
   const stripe = openOwnRecords(cluster)
+  using _clients = closingAll([sources, steps, stripe])
   const office = { config: cluster.config, customers: steps.customers, providers: steps, stripe }
-  try {
-    return await work({ sources, steps, call: { office, withDeadline } })
-  } finally {
-    for (const one of [sources, steps, stripe]) one?.close()
-  }
+  return await work({ sources, steps, call: { office, withDeadline } })
 }
 
 async function settleAll(

@@ -1,9 +1,4 @@
 /** The calls with which purchases are settled. They are those of the servers, and can be repeated. */
-import { connectProviders } from '../../purchases/payments/connect.ts'
-import { lineageIn } from '../../purchases/payments/lineage.ts'
-import type { Providers, PurchasePayments } from '../../purchases/ports.ts'
-import { paymentsOf } from '../../purchases/payments/providers.ts'
-import type { Cluster } from '../cluster/cluster.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { isAtPickup } from '../../common/ledger/modes.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
@@ -14,7 +9,10 @@ import {
   eachGroup,
   PortalOrders,
 } from '../../db-products/api.ts'
-import { createLogger } from '../../platform/observability/log.ts'
+import { connectProviders } from '../../purchases/payments/connect.ts'
+import { lineageIn } from '../../purchases/payments/lineage.ts'
+import type { Providers, PurchasePayments } from '../../purchases/ports.ts'
+import { paymentsOf } from '../../purchases/payments/providers.ts'
 import type { Customers, ProductGroup } from '../../roles/server/groups.ts'
 import {
   type GroupBooks,
@@ -22,7 +20,9 @@ import {
   type PurchaseBooks,
   withItemId,
 } from '../audit/checks/books.ts'
+import type { Cluster } from '../cluster/cluster.ts'
 import { newWrite, withDeadline } from '../cluster/office/calls.ts'
+import { asOperator } from '../cluster/operator.ts'
 
 export type Steps = Providers & {
   readonly customers: Customers
@@ -47,11 +47,7 @@ const paymentTimeoutMs = 10_000
 export type AllSteps = Steps & { readonly portalOrders: PortalOrders }
 
 export function connectSteps({ config }: Cluster): AllSteps & { close(): void } {
-  const shared = {
-    secret: config.clusterSecret,
-    dataDir: config.dataDir,
-    logger: createLogger({ name: 'operator', level: 'silent' }),
-  }
+  const shared = asOperator(config)
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const products = connectToProductGroups({ groups: config.productGroups, ...shared })
   const forPortals = eachGroup({ groups: config.productGroups, ...shared }).map(

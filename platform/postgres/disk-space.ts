@@ -132,15 +132,11 @@ async function writtenSince(log: {
   readonly path: string
   readonly sizeBytes: number
 }): Promise<string> {
-  const handle = await open(log.path, 'r').catch(() => undefined)
+  await using handle = await open(log.path, 'r').catch(() => undefined)
   if (handle === undefined) return ''
-  try {
-    const { size } = await handle.stat()
-    const from = Math.max(size < log.sizeBytes ? 0 : log.sizeBytes, size - tailMaxBytes)
-    const tail = Buffer.alloc(Math.max(0, size - from))
-    await handle.read(tail, 0, tail.length, from)
-    return tail.toString('utf8')
-  } finally {
-    await handle.close()
-  }
+  const { size } = await handle.stat()
+  const from = Math.max(size < log.sizeBytes ? 0 : log.sizeBytes, size - tailMaxBytes)
+  const tail = Buffer.alloc(Math.max(0, size - from))
+  await handle.read(tail, 0, tail.length, from)
+  return tail.toString('utf8')
 }

@@ -34,6 +34,11 @@ export class ProgressLine {
     }
   }
 
+  /** The same for `using`: the wait is over at the end of the block. */
+  during(text: () => string): Disposable {
+    return { [Symbol.dispose]: this.begin(text) }
+  }
+
   /** Ends all waits. */
   stop(): void {
     clearInterval(this.#timer)

@@ -190,6 +190,7 @@ export const floors = {
       'format',
       'generous-limits',
       'config',
+      'operator',
       'plan',
       'flags',
       'directory',

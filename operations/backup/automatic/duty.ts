@@ -4,24 +4,25 @@
  */
 import { randomInt } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import type { BackupsConfig } from '../../cluster/config/backups.ts'
-import { marketplaceIdOf } from './marketplace.ts'
-import { followBackups, type Beside } from './beside.ts'
-import { beginRemembering, listUnlessMissing, rememberAsUsed } from './missing-disk.ts'
-import { intervalAfter, nextTurn, retryAfterMs, type Turn } from './schedule.ts'
-import { type BackupsState, saveBackupsState } from '../../cluster/status/backups-state.ts'
-import { noteName, readNotes, writeNote } from '../store/machines.ts'
-import { backupsAmong } from '../store/names.ts'
-import { openStore } from '../store/open.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
-import { readStatus } from '../../cluster/status/status.ts'
 import { backoff } from '../../../common/backoff.ts'
 import { messageOf } from '../../../common/errors.ts'
 import { anySignal, pause, unlessAborted } from '../../../platform/abort.ts'
+import { closingAll } from '../../../platform/closing.ts'
 import { hideSecrets } from '../../../platform/secrets/hide.ts'
 import { say } from '../../../roles/cli/output.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+import type { BackupsConfig } from '../../cluster/config/backups.ts'
+import { type BackupsState, saveBackupsState } from '../../cluster/status/backups-state.ts'
+import { readStatus } from '../../cluster/status/status.ts'
 import { withParts } from '../changes/parts.ts'
 import { callAllGroups } from '../group-calls.ts'
+import { noteName, readNotes, writeNote } from '../store/machines.ts'
+import { backupsAmong } from '../store/names.ts'
+import { openStore } from '../store/open.ts'
+import { type Beside, followBackups } from './beside.ts'
+import { marketplaceIdOf } from './marketplace.ts'
+import { beginRemembering, listUnlessMissing, rememberAsUsed } from './missing-disk.ts'
+import { intervalAfter, nextTurn, retryAfterMs, type Turn } from './schedule.ts'
 import { isStoredWithData, type Job, takeBackup } from './take.ts'
 
 /** How often it looks whether the settings have changed. */
@@ -175,11 +176,8 @@ function needsStream(cluster: Cluster): Promise<boolean> {
 async function hasData(cluster: Cluster): Promise<boolean> {
   const members = await readStatus(cluster, 'customers')
   if (members.some((one) => one.replication?.backup?.firstAccountAtMs)) return true
-  const [customers, ...products] = callAllGroups(cluster)
-  try {
-    const targets = await Promise.all(products.map((group) => group.describeTarget('')))
-    return targets.some(({ isEmpty }) => !isEmpty)
-  } finally {
-    for (const group of [customers, ...products]) group?.close()
-  }
+  using groups = closingAll(callAllGroups(cluster))
+  const [, ...products] = groups
+  const targets = await Promise.all(products.map((group) => group.describeTarget('')))
+  return targets.some(({ isEmpty }) => !isEmpty)
 }

@@ -4,6 +4,7 @@ import type { Member } from '../../../common/host-port.ts'
 import type { Positions } from '../../../common/positions.ts'
 import type { LedgerChanges, LedgerCutReply, LedgerLine } from '../../../payment-soap/changes.ts'
 import { connectToLedger, type LedgerClient } from '../../../payment-soap/ledger-client.ts'
+import { closing } from '../../../platform/closing.ts'
 import type { ChangesReport } from '../../../replication/backup/changes.ts'
 import type { Head } from '../../../replication/state-machine/cut.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
@@ -230,8 +231,8 @@ export async function withParts<Result>(
   cluster: Cluster,
   work: (parts: Parts) => Promise<Result>,
 ): Promise<Result> {
-  const parts = new Parts(await withPresentMembers(cluster))
-  return await work(parts).finally(() => parts.close())
+  using parts = closing(new Parts(await withPresentMembers(cluster)))
+  return await work(parts)
 }
 
 /** For `catch`: there are no cuts until all parts run this version. */

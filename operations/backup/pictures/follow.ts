@@ -4,11 +4,11 @@ import { backoff } from '../../../common/backoff.ts'
 import { AppError, messageOf } from '../../../common/errors.ts'
 import { connectToProductGroups } from '../../../db-products/api.ts'
 import { pause, unlessAborted } from '../../../platform/abort.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
 import { latestCut } from '../../../platform/rpc/cut-number.ts'
 import { hideSecrets } from '../../../platform/secrets/hide.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
+import { silentLogger } from '../../cluster/operator.ts'
 import { listUnlessMissing } from '../automatic/missing-disk.ts'
 import type { BackupStore } from '../store/store.ts'
 import { Follower, retries } from './follower.ts'
@@ -36,8 +36,7 @@ export async function followPictures(following: Following): Promise<void> {
   const { cluster, config, store, marketplace } = following
   const connect = () => {
     const settings = groupsOf(cluster())
-    const logger = createLogger({ name: 'operator', level: 'silent' })
-    const { each: groups, close } = connectToProductGroups({ ...settings, logger })
+    const { each: groups, close } = connectToProductGroups({ ...settings, logger: silentLogger() })
     const follower = new Follower({
       groups,
       store,

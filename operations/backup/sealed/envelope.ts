@@ -60,25 +60,21 @@ export async function* sealAs<Written>(
   about: About<Written>,
   key: MachineKey,
 ): AsyncGenerator<Uint8Array> {
-  const file = typeof content === 'string' ? await open(content) : undefined
-  try {
-    const chunks = (): Chunks =>
-      file?.createReadStream({ start: 0, autoClose: false }) ?? Readable.from([content])
-    const sizeBytes = (await file?.stat())?.size ?? content.length
-    const all = { format, version, sizeBytes, sha256: await sha256Of(chunks()), ...about }
-    const manifest = Buffer.from(`${JSON.stringify(all, undefined, 2)}\n`)
-    if (manifest.length > MANIFEST_MAX_BYTES) {
-      throw new UsageError('The files that the settings name are too large for a backup.')
-    }
-    const signature = sign(undefined, manifest, signingKeyOf(key))
-    yield* encryptFiles(key.recipient, [
-      { name: 'manifest.json', sizeBytes: manifest.length, chunks: [manifest] },
-      { name: 'manifest.sig', sizeBytes: signature.length, chunks: [signature] },
-      { name: contentName, sizeBytes, chunks: chunks() },
-    ])
-  } finally {
-    await file?.close()
+  await using file = typeof content === 'string' ? await open(content) : undefined
+  const chunks = (): Chunks =>
+    file?.createReadStream({ start: 0, autoClose: false }) ?? Readable.from([content])
+  const sizeBytes = (await file?.stat())?.size ?? content.length
+  const all = { format, version, sizeBytes, sha256: await sha256Of(chunks()), ...about }
+  const manifest = Buffer.from(`${JSON.stringify(all, undefined, 2)}\n`)
+  if (manifest.length > MANIFEST_MAX_BYTES) {
+    throw new UsageError('The files that the settings name are too large for a backup.')
   }
+  const signature = sign(undefined, manifest, signingKeyOf(key))
+  yield* encryptFiles(key.recipient, [
+    { name: 'manifest.json', sizeBytes: manifest.length, chunks: [manifest] },
+    { name: 'manifest.sig', sizeBytes: signature.length, chunks: [signature] },
+    { name: contentName, sizeBytes, chunks: chunks() },
+  ])
 }
 
 /**

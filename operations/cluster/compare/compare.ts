@@ -1,9 +1,9 @@
 /** `./agora compare`: asks each group to compare the rows of its replicas. */
 import { AppError, isRetryable } from '../../../common/errors.ts'
+import { closing } from '../../../platform/closing.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { Cluster } from '../cluster.ts'
-import { withConnection } from '../groups/connections.ts'
 import { adminOf } from '../groups/present.ts'
 import { replicaGroups } from '../plan.ts'
 
@@ -18,9 +18,8 @@ export async function compareGroups(
   let isUnavailable = false
   for (const group of replicaGroups(config)) {
     try {
-      await withConnection(adminOf(config, group), (admin) =>
-        admin.compareRows(wanted, { atUnixMs: Date.now() + timeoutMs }),
-      )
+      using admin = closing(adminOf(config, group))
+      await admin.compareRows(wanted, { atUnixMs: Date.now() + timeoutMs })
       hasBegun = true
       say(`${group.name}: The replicas are comparing their rows. For the result: ./agora status`)
     } catch (error) {

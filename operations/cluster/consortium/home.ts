@@ -7,8 +7,9 @@ import { usualUnitsMax } from '../../../integrations/consortium/joining.ts'
 import { hasAnyPartner, type Home } from '../../../integrations/consortium/link.ts'
 import { currentHome } from '../../../integrations/consortium/roster.ts'
 import { identityOf } from '../../../integrations/consortium/signatures.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
+import { closing } from '../../../platform/closing.ts'
 import type { Cluster } from '../cluster.ts'
+import { silentLogger } from '../operator.ts'
 import { serverUrls } from '../plan.ts'
 import { keepSecret, secretNeeds } from '../secrets/keep.ts'
 
@@ -23,12 +24,8 @@ export async function withHome<T>(
   work: (home: Home) => Promise<T>,
   deadline?: Deadline,
 ) {
-  const configured = openHome(config, createLogger({ name: 'operator', level: 'silent' }))
-  try {
-    return await work(await currentHome(configured, deadline))
-  } finally {
-    configured.close()
-  }
+  using configured = closing(openHome(config, silentLogger()))
+  return await work(await currentHome(configured, deadline))
 }
 
 /** False if this machine cannot find out. */

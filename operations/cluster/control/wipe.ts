@@ -17,20 +17,19 @@ import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
 import type { Halt } from '../../../replication/replicated-log.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { aboutProducts, type Cluster, customersOf, productsOf } from '../cluster.ts'
-import { isDatabaseGroup } from '../plan.ts'
 import {
   connectToCustomers,
   connectToProducts,
   type GroupConnection,
-  withConnection,
 } from '../groups/connections.ts'
-import { deleteReplicaData, setReplicaDataAside } from '../members/member-process.ts'
 import { askGroup, pinnedOn, rememberPresentMembers } from '../groups/present.ts'
+import { deleteReplicaData, setReplicaDataAside } from '../members/member-process.ts'
+import { isDatabaseGroup } from '../plan.ts'
+import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'
 import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { findRecorded, restartProcess } from './control.ts'
-import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'
 import { mayHoldOtherGroup } from './stopped-disk.ts'
-import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe-check.ts'
+import { whyCustomersNeed, whyProductsNeed, whyStillNeeded } from './wipe-check.ts'
 
 const killAfterMs = 10_000
 const killedAfterMs = 5_000
@@ -68,8 +67,8 @@ export async function wipe(
   if (ofSettings !== undefined) return refuse(ofSettings)
   const id = memberId(Number(name.split('-')[1]))
   const need = await (group === 'products'
-    ? whyNeeded(id, connectToProducts(cluster), whyProductsNeed)
-    : whyNeeded(id, connectToCustomers(cluster), whyCustomersNeed))
+    ? whyNeeded(id, () => connectToProducts(cluster), whyProductsNeed)
+    : whyNeeded(id, () => connectToCustomers(cluster), whyCustomersNeed))
   if (need !== undefined) return refuse(need)
   // An empty disk that knows of no other member would found a new group.
   const replicas = group === 'products' ? productsOf(cluster) : customersOf(cluster)
@@ -100,19 +99,18 @@ export async function wipe(
   return await (group === 'products' ? isOutside(cluster, id) : hasReturned(cluster, id))
 }
 
-function whyNeeded<View>(
+async function whyNeeded<View>(
   id: MemberId,
-  connection: GroupConnection<View>,
+  connect: () => GroupConnection<View>,
   why: (id: MemberId, view: View, first: View) => string | undefined,
 ): Promise<string | undefined> {
+  using group = connect()
   let first: View | undefined
-  return withConnection(connection, ({ look }) =>
-    whyStillNeeded(async () => {
-      const view = await look()
-      first ??= view
-      return why(id, view, first)
-    }),
-  )
+  return await whyStillNeeded(async () => {
+    const view = await group.look()
+    first ??= view
+    return why(id, view, first)
+  })
 }
 
 /** This terminal need not have the replica's DATABASE_URL. One that is down may have been wiped. */
@@ -125,10 +123,10 @@ function hasDataElsewhere({ config, directory }: Cluster, name: string): boolean
 /** Waits until a products replica knows that the group must admit it again. */
 async function isOutside(cluster: Cluster, id: MemberId): Promise<ExitCode> {
   const { name } = productsOf(cluster)
-  const isDone = await withConnection(connectToProducts(cluster), ({ look }) =>
-    waitFor(async () => memberOf(await look(), id)?.outside !== undefined, returnWait),
-  )
-  if (!isDone) {
+  using group = connectToProducts(cluster)
+  const knowsIt = async (): Promise<boolean> =>
+    memberOf(await group.look(), id)?.outside !== undefined
+  if (!(await waitFor(knowsIt, returnWait))) {
     say(`It does not answer yet. Its log: ${cluster.directory.logPath(`${name}-${id}`)}`)
     return exitCodes.error
   }
@@ -139,7 +137,8 @@ async function isOutside(cluster: Cluster, id: MemberId): Promise<ExitCode> {
 
 /** A customers replica fetches the data from the others, and returns by itself. */
 async function hasReturned(cluster: Cluster, id: MemberId): Promise<ExitCode> {
-  const view = await withConnection(connectToCustomers(cluster), ({ look }) => look())
+  using group = connectToCustomers(cluster)
+  const view = await group.look()
   if (!belongsToGroup(view, id)) {
     say('Its disk is empty. It is no member of its group.')
     return exitCodes.ok
@@ -150,17 +149,13 @@ async function hasReturned(cluster: Cluster, id: MemberId): Promise<ExitCode> {
   const startedAtMs = performance.now()
   const furthest = Math.max(...view.members.map(({ appliedUpTo = -1 }) => appliedUpTo))
   let halt: Halt | undefined
-  const isDone = await withConnection(connectToCustomers(cluster), ({ look }) =>
-    waitFor(async () => {
-      const now = await look()
-      const own = memberOf(now, id)
-      halt = own?.halt
-      const hasApplied = (own?.appliedUpTo ?? -1) >= furthest
-      return (
-        halt?.error !== undefined || (hasApplied && now.views[0]?.entered.includes(id) === true)
-      )
-    }, returnWait),
-  )
+  const isDone = await waitFor(async () => {
+    const now = await group.look()
+    const own = memberOf(now, id)
+    halt = own?.halt
+    const hasApplied = (own?.appliedUpTo ?? -1) >= furthest
+    return halt?.error !== undefined || (hasApplied && now.views[0]?.entered.includes(id) === true)
+  }, returnWait)
   if (halt?.error !== undefined) {
     say(`customers-${id} has ${describeHalt(halt)}.\n${wayOut}`)
     return exitCodes.unavailable

@@ -1,4 +1,5 @@
 /** Connections to the replicas of a database group, for commands that look at it or change it. */
+import { closing } from '../../../platform/closing.ts'
 import type { GroupAdmin } from '../../../replication/operator/client.ts'
 import {
   type SequencerGroupStatus,
@@ -20,7 +21,7 @@ export type GroupConnection<View> = {
   /** Asks all members for their state. Never rejects. */
   look(): Promise<View>
   close(): void
-}
+} & Disposable
 
 export function connectToCustomers(cluster: Cluster): GroupConnection<SequencerGroupStatus> {
   return connect(cluster, customersOf(cluster), (answers, configured) =>
@@ -52,17 +53,5 @@ function connect<View>(
     const isSilent = answers.every(({ report }) => report === undefined)
     return viewOf(answers, isSilent ? lastKnown(config, group) : group.members)
   }
-  return { operator, look, close: () => operator.close() }
-}
-
-/** Closes the connection when `work` has ended. */
-export async function withConnection<Connection extends { close(): void }, Result>(
-  connection: Connection,
-  work: (connection: Connection) => Promise<Result>,
-): Promise<Result> {
-  try {
-    return await work(connection)
-  } finally {
-    connection.close()
-  }
+  return closing({ operator, look, close: () => operator.close() })
 }

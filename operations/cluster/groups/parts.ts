@@ -2,11 +2,12 @@
 import { createCustomersClient } from '../../../db-customers/api.ts'
 import { createProductsClient, eachGroup } from '../../../db-products/api.ts'
 import { connectToLedger, type LedgerClient } from '../../../payment-soap/ledger-client.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
+import { closingAll } from '../../../platform/closing.ts'
 import type { Misfit, Misfits } from '../../../roles/parts/judge.ts'
 import { examine, type Parts, partsOf } from '../../../roles/parts/parts.ts'
 import { refusal } from '../../../roles/parts/watch.ts'
 import type { Cluster } from '../cluster.ts'
+import { asOperator } from '../operator.ts'
 import { type ReplicaGroup, replicaGroups } from '../plan.ts'
 
 type Configured = Pick<Cluster, 'config'>
@@ -19,23 +20,15 @@ export async function withParts<Result>(
   work: (parts: Parts, ledger: LedgerClient) => Promise<Result>,
   instead?: Pick<ReplicaGroup, 'name' | 'members'>,
 ): Promise<Result> {
-  const logger = createLogger({ name: 'operator', level: 'silent' })
-  const shared = {
-    secret: config.clusterSecret,
-    dataDir: instead ? undefined : config.dataDir,
-    logger,
-  }
+  const shared = { ...asOperator(config), dataDir: instead ? undefined : config.dataDir }
   const [members = [], ...groups] = replicaGroups(config).map(
     (group) => (group.name === instead?.name ? instead : group).members,
   )
   const customers = createCustomersClient({ members, ...shared })
   const products = eachGroup({ groups, ...shared }).map(createProductsClient)
   const ledger = connectToLedger(config)
-  try {
-    return await work(partsOf(customers, products, ledger), ledger)
-  } finally {
-    for (const one of [customers, ...products, ledger]) one.close()
-  }
+  using _clients = closingAll([customers, ...products, ledger])
+  return await work(partsOf(customers, products, ledger), ledger)
 }
 
 /** Among the parts that answer. `without`: those that are known not to. */

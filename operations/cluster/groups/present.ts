@@ -1,6 +1,7 @@
 /** The members that the groups have now, also on a machine whose lists are out of date. */
 import { existsSync } from 'node:fs'
 import type { Member } from '../../../common/host-port.ts'
+import { closing } from '../../../platform/closing.ts'
 import {
   type GroupOnMachine,
   knownMembers,
@@ -51,8 +52,8 @@ export async function askGroup(
   config: ClusterConfig,
   group: ReplicaGroup,
 ): Promise<MemberAnswer[]> {
-  const admin = adminOf(config, group)
-  return await admin.askAll().finally(() => admin.close())
+  using admin = closing(adminOf(config, group))
+  return await admin.askAll()
 }
 
 /** With joining members and learners. Never rejects. */

@@ -89,13 +89,9 @@ function addChanges(parent: Command, groupName: ReplicaGroup['name']): void {
       return
     }
     const commands = await import('./change-members.ts')
-    const { connectToCustomers, connectToProducts, withConnection } = await import(
-      '../groups/connections.ts'
-    )
-    const connection = isCustomers ? connectToCustomers(cluster) : connectToProducts(cluster)
-    process.exitCode = await withConnection(connection, (group) =>
-      command(commands, { cluster, replicas, group, waiting }),
-    )
+    const { connectToCustomers, connectToProducts } = await import('../groups/connections.ts')
+    using group = isCustomers ? connectToCustomers(cluster) : connectToProducts(cluster)
+    process.exitCode = await command(commands, { cluster, replicas, group, waiting })
     if (process.exitCode !== exitCodes.ok) return
     const { rememberPresentMembers } = await import('../groups/present.ts')
     // It is only a cache. The servers of this machine fill it, too.

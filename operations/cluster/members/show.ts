@@ -1,34 +1,37 @@
 /** `./agora members GROUP`: shows the members of a group. */
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { type Cluster, productsOf } from '../cluster.ts'
-import type { DatabaseGroup } from '../plan.ts'
-import { printResult } from '../status/print.ts'
-import { formatCustomers } from './format-customers.ts'
-import { formatProducts } from './format-products.ts'
-import { formatSharing } from './format-sharing.ts'
 import {
   connectToCustomers,
   connectToProducts,
   connectToSharing,
   type GroupConnection,
-  withConnection,
 } from '../groups/connections.ts'
+import type { DatabaseGroup } from '../plan.ts'
+import { printResult } from '../status/print.ts'
+import { formatCustomers } from './format-customers.ts'
+import { formatProducts } from './format-products.ts'
+import { formatSharing } from './format-sharing.ts'
 
 export type ShowOptions = { readonly json: boolean; readonly watch: boolean }
 
 /** Resolves with the exit code: 0, or 1 if the group takes no writes. */
-export function showMembers(
+export async function showMembers(
   cluster: Cluster,
   group: DatabaseGroup,
   { json, watch }: ShowOptions,
 ): Promise<number> {
   const name = group === 'products' ? productsOf(cluster).name : group
   if (cluster.config.engines[group] === 'postgres') {
-    return show(connectToSharing(cluster, group), (view, width) => formatSharing(name, view, width))
+    using connection = connectToSharing(cluster, group)
+    return await show(connection, (view, width) => formatSharing(name, view, width))
   }
-  return group === 'products'
-    ? show(connectToProducts(cluster), (view, width) => formatProducts(view, width, name))
-    : show(connectToCustomers(cluster), formatCustomers)
+  if (group === 'products') {
+    using connection = connectToProducts(cluster)
+    return await show(connection, (view, width) => formatProducts(view, width, name))
+  }
+  using connection = connectToCustomers(cluster)
+  return await show(connection, formatCustomers)
 
   function show<View extends { readonly writable: boolean }>(
     connection: GroupConnection<View>,
@@ -41,8 +44,6 @@ export function showMembers(
         exitCode: view.writable ? exitCodes.ok : exitCodes.error,
       }
     }
-    return withConnection(connection, () =>
-      printResult(look, { everyMs: watch ? 1_000 : undefined }),
-    )
+    return printResult(look, { everyMs: watch ? 1_000 : undefined })
   }
 }

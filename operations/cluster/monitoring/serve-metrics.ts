@@ -4,6 +4,7 @@
  */
 import { AppError } from '../../../common/errors.ts'
 import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
+import { closing } from '../../../platform/closing.ts'
 import { createHttpApp } from '../../../platform/http/app.ts'
 import { createHttpClient } from '../../../platform/http/client.ts'
 import { type HttpServer, listenHttp } from '../../../platform/http/listen.ts'
@@ -12,10 +13,10 @@ import { createMetrics } from '../../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../../platform/observability/request-log.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { Cluster } from '../cluster.ts'
-import { type PlannedProcess, planCluster, serviceOf } from '../plan.ts'
+import { followGroups } from '../groups/follow.ts'
+import { planCluster, type PlannedProcess, serviceOf } from '../plan.ts'
 import { trustedBy } from '../processes/readiness.ts'
 import { askReplica } from '../status/status.ts'
-import { followGroups } from '../groups/follow.ts'
 
 /** Prometheus waits for 10 s by default. */
 const timeoutMs = 8_000
@@ -59,14 +60,12 @@ function targetOf(plan: PlannedProcess, host: string) {
 async function metricsOf(plan: PlannedProcess): Promise<string> {
   const { readyUrl } = plan
   if (readyUrl === undefined) return (await askReplica(plan, { metrics: true, timeoutMs })).metrics
-  const { http, close } = createHttpClient(trustedBy(plan))
+  using client = closing(createHttpClient(trustedBy(plan)))
   try {
     const url = new URL('/metrics', readyUrl).href
-    return (await http.get<string>(url, { timeout: timeoutMs, responseType: 'text' })).data
+    return (await client.http.get<string>(url, { timeout: timeoutMs, responseType: 'text' })).data
   } catch (cause) {
     const message = `${plan.name} does not answer: ${(cause as Error).message}`
     throw new AppError('UNAVAILABLE', { message, cause })
-  } finally {
-    close()
   }
 }

@@ -4,6 +4,7 @@ import { formatHostPort, isLoopback } from '../../../common/host-port.ts'
 import type { SmtpServer } from '../../../integrations/mail/config.ts'
 import type { Delivery, Letter } from '../../../integrations/mail/sender/ports.ts'
 import type { Office } from '../../../office/work/office.ts'
+import { closing } from '../../../platform/closing.ts'
 import { createSettings, SETTINGS_READ_MS } from '../../../roles/server/settings.ts'
 import type { ClusterConfig } from '../config.ts'
 import type { Letterhead } from './letter.ts'
@@ -33,12 +34,8 @@ export function senderOf({ to, server, config }: Route, office: Office): Send {
     const { address: from, name: fromName = letter.fromName } = config.mail.from
     const messageId = `<${randomUUID()}@${from.split('@')[1]}>`
     const { Smtp } = await import('../../../integrations/mail/smtp.ts')
-    const smtp = new Smtp(server)
-    try {
-      return await smtp.send({ ...letter, from, fromName, messageId, date: new Date() }, signal)
-    } finally {
-      smtp.close()
-    }
+    using smtp = closing(new Smtp(server))
+    return await smtp.send({ ...letter, from, fromName, messageId, date: new Date() }, signal)
   }
 }
 

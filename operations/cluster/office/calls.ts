@@ -4,8 +4,9 @@ import { unlessUpgrading } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { commandLineCall, type Office, openOffice } from '../../../office/work/office.ts'
 import { listOperators } from '../../../office/work/operators.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
+import { closing } from '../../../platform/closing.ts'
 import type { Cluster } from '../cluster.ts'
+import { silentLogger } from '../operator.ts'
 
 type Configured = Pick<Cluster, 'config'>
 
@@ -15,12 +16,8 @@ export async function withOffice<T>(
   { config }: Configured,
   work: (office: Office) => Promise<T>,
 ): Promise<T> {
-  const office = openOffice(config, createLogger({ name: 'operator', level: 'silent' }))
-  try {
-    return await work(office)
-  } finally {
-    office.close()
-  }
+  using office = closing(openOffice(config, silentLogger()))
+  return await work(office)
 }
 
 /** True also if the customers group does not say, because advice does no harm. */

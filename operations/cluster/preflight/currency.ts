@@ -7,19 +7,20 @@ import { join } from 'node:path'
 import { impliedDecimals, isIsoCurrency } from '../../../common/money.ts'
 import { productGroupName } from '../../../common/product-groups.ts'
 import { connectToProductGroups, examplePriceSql } from '../../../db-products/api.ts'
+import { closing } from '../../../platform/closing.ts'
 import {
   decimalsProblem,
   type ExamplePrice,
   isInDoubt,
   rememberedCurrency,
 } from '../../../platform/currency-config.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import { contradictions } from '../../../replication/replica/data-settings.ts'
 import type { DataSettings } from '../../../replication/replicated-log.ts'
 import { type Cluster, isOnOneMachine } from '../cluster.ts'
 import type { ClusterConfig } from '../config.ts'
 import { madeWith } from '../directory/made-with.ts'
+import { silentLogger } from '../operator.ts'
 import { planCluster } from '../plan.ts'
 import { runningParts } from '../processes/running.ts'
 import { readReplication } from '../status/status.ts'
@@ -78,14 +79,12 @@ export async function reportedSettings(config: ClusterConfig): Promise<DataSetti
 
 /** Undefined without items, and if this machine's part of the secret does not allow a search. */
 async function askForPrice(config: ClusterConfig): Promise<ExamplePrice | undefined> {
-  const logger = createLogger({ name: 'operator', level: 'silent' })
-  const options = { groups: config.productGroups, secret: config.clusterSecret, logger }
-  const products = connectToProductGroups(options)
+  const options = { groups: config.productGroups, secret: config.clusterSecret }
+  using products = closing(connectToProductGroups({ ...options, logger: silentLogger() }))
   const deadline = { atUnixMs: Date.now() + timeoutMs }
   const found = await products.all
     .search({ context: { local: true }, limit: 1 }, { deadline })
     .catch(() => undefined)
-  products.close()
   const [item] = found?.items ?? []
   return item?.price ? { name: item.name, amount: item.price.amount } : undefined
 }

@@ -1,12 +1,12 @@
 /** What `./agora refuse` and `./agora block` share: they find a group, and ask all its members. */
 import { AppError, isRetryable } from '../../../common/errors.ts'
 import type { MemberId } from '../../../common/member.ts'
+import { closing } from '../../../platform/closing.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import type { GroupAdmin } from '../../../replication/operator/client.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { Cluster } from '../cluster.ts'
-import { withConnection } from '../groups/connections.ts'
 import { adminOf } from '../groups/present.ts'
 import { replicaGroups } from '../plan.ts'
 
@@ -26,7 +26,8 @@ export async function withGroup(
     throw new UsageError(`There is no group ${wanted}. The groups are: ${names}.`)
   }
   try {
-    return await withConnection(adminOf(config, group), work)
+    using admin = closing(adminOf(config, group))
+    return await work(admin)
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     say(error.message)

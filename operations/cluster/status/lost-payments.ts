@@ -4,8 +4,9 @@ import { parseHostPort } from '../../../common/host-port.ts'
 import { lostTotalText } from '../../../common/lost-payments.ts'
 import { createCustomersClient } from '../../../db-customers/api.ts'
 import { countLost } from '../../../office/work/money/lost/records.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
+import { closing } from '../../../platform/closing.ts'
 import type { Cluster } from '../cluster.ts'
+import { silentLogger } from '../operator.ts'
 import type { ProcessStatus, Warning } from './status.ts'
 
 const timeoutMs = 2_000
@@ -19,11 +20,10 @@ export async function withLostPayments(
 ): Promise<readonly ProcessStatus[]> {
   const able = processes.filter((one) => one.group === 'customers' && one.replication?.writable)
   if (able.length === 0) return processes
-  const customers = createCustomersClient({
-    members: able.flatMap(({ address }) => parseHostPort(address) ?? []),
-    secret: config.clusterSecret,
-    logger: createLogger({ name: 'status', level: 'silent' }),
-  })
+  const members = able.flatMap(({ address }) => parseHostPort(address) ?? [])
+  using customers = closing(
+    createCustomersClient({ members, secret: config.clusterSecret, logger: silentLogger() }),
+  )
   try {
     const withDeadline = () => ({ deadline: { atUnixMs: Date.now() + timeoutMs } })
     const { count, amount } = await countLost({ office: { customers }, withDeadline })
@@ -38,7 +38,5 @@ export async function withLostPayments(
     // The lines of the replicas say what is wrong.
     if (error instanceof AppError) return processes
     throw error
-  } finally {
-    customers.close()
   }
 }

@@ -5,8 +5,9 @@ import { type HostPort, parseHostPort } from '../../../common/host-port.ts'
 import { productGroupName } from '../../../common/product-groups.ts'
 import { createCustomersClient, type CustomersClient } from '../../../db-customers/api.ts'
 import { createProductsClient } from '../../../db-products/api.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
+import { closingAll } from '../../../platform/closing.ts'
 import type { Cluster } from '../cluster.ts'
+import { silentLogger } from '../operator.ts'
 import { serviceOf } from '../plan.ts'
 import type { ProcessStatus } from './status.ts'
 
@@ -23,15 +24,13 @@ export async function withPurchases(
       .filter((one) => serviceOf(one) === group && one.replication?.writable)
       .flatMap(({ address }) => parseHostPort(address) ?? [])
   if (ableIn('customers').length === 0) return processes
-  const shared = {
-    secret: config.clusterSecret,
-    logger: createLogger({ name: 'status', level: 'silent' }),
-  }
+  const shared = { secret: config.clusterSecret, logger: silentLogger() }
   const customers = createCustomersClient({ members: ableIn('customers'), ...shared })
   const products = config.productGroups
     .map((_, place) => ableIn(productGroupName(place + 1)))
     .filter((members) => members.length > 0)
     .map((members) => createProductsClient({ members, ...shared }))
+  using _clients = closingAll([customers, ...products])
   try {
     const deadline = { atUnixMs: Date.now() + timeoutMs }
     const { driven, ...open } = await customers.countOpenPurchases({ context: {} }, { deadline })
@@ -46,8 +45,6 @@ export async function withPurchases(
     // The lines of the replicas say what is wrong.
     if (error instanceof AppError) return processes
     throw error
-  } finally {
-    for (const client of [customers, ...products]) client.close()
   }
 }
 

@@ -3,24 +3,25 @@ import type { Tier } from '../../../common/fair-queue.ts'
 import { formatHostPort, isSameAddress } from '../../../common/host-port.ts'
 import { createCustomersClient } from '../../../db-customers/api.ts'
 import { createProductsClient } from '../../../db-products/api.ts'
+import { closing } from '../../../platform/closing.ts'
 import { untilChecked } from '../../../platform/object-store/check.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
 import type { ReplicaStatus, StatusReply } from '../../../replication/replica/status.ts'
 import type { Cluster } from '../cluster.ts'
 import { firstToAsk, lastKnown, pinnedOn } from '../groups/present.ts'
+import { silentLogger } from '../operator.ts'
 import {
   type Group,
   isDatabaseGroup,
-  type PlannedProcess,
   planCluster,
+  type PlannedProcess,
   planReplica,
   replicaGroups,
   serviceOf,
 } from '../plan.ts'
+import { lastFatalError } from '../processes/last-error.ts'
 import { type Probe, probe } from '../processes/readiness.ts'
 import { isPaused, runningParts, runningProcesses } from '../processes/running.ts'
 import { readGroup, type ReplicaRole } from './group-status.ts'
-import { lastFatalError } from '../processes/last-error.ts'
 
 export type Warning = {
   readonly kind:
@@ -161,17 +162,10 @@ export async function askReplica(
   { group, host, port, secret }: PlannedProcess,
   { metrics, timeoutMs }: { readonly metrics: boolean; readonly timeoutMs: number },
 ): Promise<StatusReply> {
-  const client = (group === 'customers' ? createCustomersClient : createProductsClient)({
-    members: [{ host, port }],
-    secret,
-    logger: createLogger({ name: 'status', level: 'silent' }),
-  })
-  try {
-    const deadline = { atUnixMs: Date.now() + timeoutMs }
-    return await client.getStatus({ metrics, details: true }, { deadline })
-  } finally {
-    client.close()
-  }
+  const connect = group === 'customers' ? createCustomersClient : createProductsClient
+  using client = closing(connect({ members: [{ host, port }], secret, logger: silentLogger() }))
+  const deadline = { atUnixMs: Date.now() + timeoutMs }
+  return await client.getStatus({ metrics, details: true }, { deadline })
 }
 
 const exitBits: Readonly<Record<Group, number>> = {

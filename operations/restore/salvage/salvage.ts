@@ -7,11 +7,10 @@
  */
 import { createReadStream } from 'node:fs'
 import { rm } from 'node:fs/promises'
-import type { Cluster } from '../../cluster/cluster.ts'
-import { dateIn } from '../../../replication/replica/status.ts'
-import { type ReplicaGroup, replicaGroups } from '../../cluster/plan.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
+import { closing, closingAll } from '../../../platform/closing.ts'
+import { dateIn } from '../../../replication/replica/status.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult } from '../../../roles/cli/output.ts'
@@ -23,9 +22,11 @@ import { inBatches, PaymentLedger } from '../../backup/payments.ts'
 import { readBackup } from '../../backup/read.ts'
 import { isSealed, unseal } from '../../backup/sealed/archive.ts'
 import { readKeyFile } from '../../backup/sealed/keys.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+import { type ReplicaGroup, replicaGroups } from '../../cluster/plan.ts'
 import { type Contents, readContents } from '../restore.ts'
 import { fillAdvice, formatSalvage, type GroupReport, type LedgerReport } from './report.ts'
-import { type Survey, type Survivor, surveyGroup } from './survivors.ts'
+import { type Survey, surveyGroup, type Survivor } from './survivors.ts'
 
 export type SalvageOptions = {
   /** The path of an earlier backup, for the parts of which nothing later is left. */
@@ -86,22 +87,18 @@ async function copyGroups(
       return { group, survey, ...(survey.best && { copy: copyOf(cluster, group, survey.best) }) }
     }),
   )
-  const copies = found.flatMap(({ copy }) => copy ?? [])
-  try {
-    const currency = currencyOf(found, earlier) ?? cluster.config.currency
-    const currencyDecimals = decimalsOf(found, earlier)
-    await allReady(copies)
-    const parts = found.map((one) => partOf(one, earlier))
-    const reports = parts.map(({ report }) => report)
-    const salvaged = Object.fromEntries(reports.map(({ group, asOf }) => [group, asOf]))
-    const rows = parts.map((part) => part.rows)
-    const secretMark = secretMarkOf(cluster)
-    const takenAt = new Date().toISOString()
-    await writeGroups(writer, rows, { takenAt, currency, currencyDecimals, secretMark, salvaged })
-    return reports
-  } finally {
-    for (const copy of copies) copy.close()
-  }
+  using copies = closingAll(found.flatMap(({ copy }) => copy ?? []))
+  const currency = currencyOf(found, earlier) ?? cluster.config.currency
+  const currencyDecimals = decimalsOf(found, earlier)
+  await allReady(copies)
+  const parts = found.map((one) => partOf(one, earlier))
+  const reports = parts.map(({ report }) => report)
+  const salvaged = Object.fromEntries(reports.map(({ group, asOf }) => [group, asOf]))
+  const rows = parts.map((part) => part.rows)
+  const secretMark = secretMarkOf(cluster)
+  const takenAt = new Date().toISOString()
+  await writeGroups(writer, rows, { takenAt, currency, currencyDecimals, secretMark, salvaged })
+  return reports
 }
 
 function copyOf(cluster: Cluster, group: ReplicaGroup, { member, status }: Survivor): GroupCopy {
@@ -194,7 +191,7 @@ async function readPayments(
   cluster: Cluster,
   earlier: Earlier | undefined,
 ): Promise<LedgerReport & { readonly payments: readonly ListedPayment[] }> {
-  const ledger = new PaymentLedger(cluster)
+  using ledger = closing(new PaymentLedger(cluster))
   const before = earlier?.payments ?? []
   try {
     return { answers: true, ...withEarlier(await (await ledger.open()).payments, before) }
@@ -203,8 +200,6 @@ async function readPayments(
     if (earlier !== undefined) return { answers: false, ...withEarlier([], before) }
     const message = `${error.message}\nStart it. If its ledger is lost, ${fillAdvice}.`
     throw new AppError(error.code, { message })
-  } finally {
-    ledger.close()
   }
 }
 

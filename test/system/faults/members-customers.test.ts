@@ -6,28 +6,25 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
-import { existingCluster } from '../../../operations/cluster/cluster.ts'
-import {
-  connectToCustomers,
-  withConnection,
-} from '../../../operations/cluster/groups/connections.ts'
-import type {
-  SequencerMemberStatus,
-  SequencerGroupStatus,
-} from '../../../replication/operator/sequencer-status.ts'
-import { firstPort } from '../../../platform/testing/ports.ts'
-import { eventually, seldom, until } from '../../../platform/until.ts'
+import { differences } from '../../../lab/torture/cluster/databases.ts'
 import {
   type AgoraRun,
   startCluster,
   type TestCluster,
 } from '../../../lab/torture/cluster/temporary-cluster.ts'
-import { differences } from '../../../lab/torture/cluster/databases.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
+import { connectToCustomers } from '../../../operations/cluster/groups/connections.ts'
 import { lamp } from '../../../operations/demo/people.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
+import type {
+  SequencerGroupStatus,
+  SequencerMemberStatus,
+} from '../../../replication/operator/sequencer-status.ts'
+import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { command, type Name, statusOf } from '../../e2e/commands.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
-import { startWorkload, type Workload, moreWork } from '../../e2e/workload.ts'
-import { stateVersion } from '../../../replication/state-machine/versions.ts'
+import { moreWork, startWorkload, type Workload } from '../../e2e/workload.ts'
 
 let cluster: TestCluster
 let workload: Workload | undefined
@@ -43,8 +40,8 @@ afterAll(async () => {
 
 /** The same that `./agora members customers` shows, without starting a process. */
 async function view(): Promise<SequencerGroupStatus> {
-  const connection = connectToCustomers(existingCluster(cluster.directory.path))
-  return await withConnection(connection, ({ look }) => look())
+  using connection = connectToCustomers(existingCluster(cluster.directory.path))
+  return await connection.look()
 }
 
 async function member(id: number): Promise<SequencerMemberStatus> {
@@ -146,13 +143,11 @@ it('a lost disk counts in no quorum until it is restored', async () => {
 })
 
 it("each member tells its group's version, which the commands of 0.5.0 read", async () => {
-  const connection = connectToCustomers(existingCluster(cluster.directory.path))
-  await withConnection(connection, ({ operator }) =>
-    eventually(async () => {
-      const versions = (await operator.askAll()).map(({ report }) => report?.groupVersion)
-      expect(versions).toEqual([stateVersion, stateVersion, stateVersion])
-    }),
-  )
+  using connection = connectToCustomers(existingCluster(cluster.directory.path))
+  await eventually(async () => {
+    const versions = (await connection.operator.askAll()).map(({ report }) => report?.groupVersion)
+    expect(versions).toEqual([stateVersion, stateVersion, stateVersion])
+  })
 })
 
 const addressOf = (id: number): string => `127.0.0.1:${firstPort + 1_500 + 5 * id}`

@@ -4,26 +4,23 @@ import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { existingCluster } from '../../../operations/cluster/cluster.ts'
-import {
-  connectToProducts,
-  withConnection,
-} from '../../../operations/cluster/groups/connections.ts'
 import { parseHostPort } from '../../../common/host-port.ts'
 import { memberId } from '../../../common/member.ts'
-import type {
-  RaftGroupStatus,
-  RaftMemberStatus,
-} from '../../../replication/operator/raft-status.ts'
+import { differences } from '../../../lab/torture/cluster/databases.ts'
+import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { existingCluster } from '../../../operations/cluster/cluster.ts'
+import { connectToProducts } from '../../../operations/cluster/groups/connections.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
-import { startCluster, type TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
-import { differences } from '../../../lab/torture/cluster/databases.ts'
+import type {
+  RaftGroupStatus,
+  RaftMemberStatus,
+} from '../../../replication/operator/raft-status.ts'
 import { command } from '../../e2e/commands.ts'
 import { patientWith } from '../../e2e/patience.ts'
-import { startWorkload, type Workload, moreWork } from '../../e2e/workload.ts'
+import { moreWork, startWorkload, type Workload } from '../../e2e/workload.ts'
 
 const addedAddress = `127.0.0.1:${firstPort + 1_500}`
 
@@ -51,16 +48,14 @@ afterAll(async () => {
  * moment for each member, so it is repeated until the leader has answered.
  */
 async function view(): Promise<RaftGroupStatus> {
-  const connection = connectToProducts(existingCluster(cluster.directory.path))
-  return await withConnection(connection, async ({ look }) => {
-    let seen!: RaftGroupStatus
-    const hasLeader = async () => {
-      seen = await look()
-      return seen.leader !== undefined
-    }
-    await until(hasLeader, 'a member leads', seldom)
-    return seen
-  })
+  using connection = connectToProducts(existingCluster(cluster.directory.path))
+  let seen!: RaftGroupStatus
+  const hasLeader = async () => {
+    seen = await connection.look()
+    return seen.leader !== undefined
+  }
+  await until(hasLeader, 'a member leads', seldom)
+  return seen
 }
 
 const idsIn = ({ members }: RaftGroupStatus): number[] => members.map(({ id }) => id).sort()
