@@ -1,6 +1,5 @@
 /** The codes with which buyers prove an email address (docs/internals/decisions/0071). */
 
-export const codesSinceVersion = 30
 export const CODE_DIGITS = 6
 export const CODE_LASTS_MS = 15 * 60_000
 /** With the limits of a mailbox, a stranger has at most 60 guesses a day at a million codes. */

@@ -2,7 +2,6 @@
  * The customers group as other processes call it: one method for each rpc of customers.proto. Any
  * replica answers; errors are AppErrors.
  */
-import { codesSinceVersion } from '../common/email-codes.ts'
 import { loadService } from '../platform/rpc/proto.ts'
 import { type Since, withSince } from '../platform/rpc/since.ts'
 import { createFeedClient, type FeedClient } from '../replication/feed/client.ts'
@@ -34,7 +33,7 @@ export function createCustomersClient(options: GroupClientOptions): CustomersCli
 
 /** Which requests wait for the group's upgrade. */
 const since: Since<CustomersDefinition> = {
-  ResetPassword: ({ cardLast4 }) => (cardLast4 ? codesSinceVersion : 0),
+  ResetPassword: ({ cardLast4 }) => (cardLast4 ? 30 : 0),
   ResendMail: ({ cause }) => (cause?.amount === undefined ? 0 : 31),
   CheckPicturePage: () => 31,
   SetStanding: ({ decision }) => (decision === 'refuse' ? 31 : 0),

@@ -14,7 +14,6 @@ export const claims = defineTable({
 
 export const workClaimCalls = {
   claimWork: command('claimWork', {
-    since: 13,
     callers: ['buyers'],
     refusals: ['STALE_CLAIM'],
     shape: z.object({

@@ -42,7 +42,7 @@ export async function restored(tables: TableSession, restore: Restored): Promise
   await tables.execute(reviewsSql, [atMs + REVIEWS_WAIT_MS], [purchases])
   for (const name of numbers) await nextNumber(name, tables, gap)
   await noteRestoreTime(restore, tables)
-  if (!(await isGroupAt(13, tables))) return
+  if (!(await isGroupAt('0.3.0', tables))) return
   for (const sql of sinceBackupSql) await tables.execute(sql)
   await tables.execute(endLinksSql, [gap])
   await restoreMails(gap, tables)

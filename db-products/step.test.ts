@@ -14,7 +14,7 @@ const upgradeTo = (version: number, rows = tables): void =>
 
 it.each([
   { version: 14, fullAfter: undefined },
-  { version: 15, fullAfter: 42 },
+  { version: 20, fullAfter: 42 },
 ])('a step of version $version is full after $fullAfter long items', async (expected) => {
   upgradeTo(expected.version)
   const item = await rowOf(await putUp({ details: { description: 'x'.repeat(10_000) } }))
@@ -34,7 +34,7 @@ it('SQL has no limit before the upgrade', async () => {
     limits.push(values.at(-1))
     return { rows: [] }
   })
-  for (const version of [14, 15]) {
+  for (const version of [14, 20]) {
     upgradeTo(version, rows)
     await changeSome({ table: items, where: 'true' }, [], rows)
   }
@@ -43,7 +43,7 @@ it('SQL has no limit before the upgrade', async () => {
 
 it.each([
   { version: 14, told: 21 },
-  { version: 15, told: 20 },
+  { version: 20, told: 20 },
 ])('in version $version, 100 tills hear of $told prices at once', async ({ version, told }) => {
   upgradeTo(version)
   const item = await putUp()

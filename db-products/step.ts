@@ -5,7 +5,6 @@
 import { type AnyRow, type AnyTable, keyText } from '../platform/postgres/tables/table-sql.ts'
 import type { Table, TableSession } from '../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../replication/state-machine/state-tables.ts'
-import { stepsSinceVersion } from '../replication/state-machine/steps.ts'
 
 // A weight is about the characters of a row. Replicas must end a step at the same row, so a change
 // of the weights, or of which rows with a `weightOf` a step touches, needs a new data version.
@@ -25,9 +24,9 @@ export class Step implements TableSession {
     this.#weightMax = weightMax
   }
 
-  /** In a log entry from before `stepsSinceVersion`, a step is never full. */
+  /** In a log entry from before 0.4.0, a step is never full. */
   static async begin(tables: TableSession): Promise<Step> {
-    const isLimited = await isGroupAt(stepsSinceVersion, tables)
+    const isLimited = await isGroupAt('0.4.0', tables)
     return new Step(tables, isLimited ? STEP_WEIGHT_MAX : Infinity)
   }
 

@@ -6,9 +6,6 @@
 import { DAY_MS } from '../time.ts'
 import { patienceMs } from './orders.ts'
 
-/** Before this data version, a pickup waits for ever, and keeps the place of its purchase. */
-export const pickupsEndSinceVersion = 29
-
 export const waitStages = ['ready', 'reminded', 'overdue'] as const
 export type WaitStage = (typeof waitStages)[number]
 

@@ -47,7 +47,6 @@ const unapproved: Standing = { state: 'unapproved', reason: '', revision: 0, isU
 
 export const accountCalls = {
   createAccount: command('createAccount', {
-    since: 1,
     callers: ['sellers', 'buyers'],
     refusals: ['RATE_LIMITED', 'USERNAME_TAKEN'],
     shape: newAccount,
@@ -62,7 +61,6 @@ export const accountCalls = {
 
   /** It counts from the buyer's next purchase on. */
   setTier: command('setTier', {
-    since: 7,
     callers: [],
     refusals: ['ACCOUNT_NOT_FOUND'],
     shape: z.object({ accountId: field.accountId, tier: z.enum(tiers) }),

@@ -3,7 +3,7 @@
  * codes. This group counts the emails and the tries, and finds the account.
  */
 import { z } from 'zod'
-import { CODE_LASTS_MS, CODE_TRIES_MAX, codesSinceVersion } from '../../common/email-codes.ts'
+import { CODE_LASTS_MS, CODE_TRIES_MAX } from '../../common/email-codes.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { UNNAMED_BUYER } from '../../common/office/mail.ts'
 import { LOCKED_PASSWORD } from '../../common/office/standing.ts'
@@ -28,7 +28,7 @@ const tried = z.object({
 
 const proven = z.object({ email: field.email, username: field.username, client: field.clientLimit })
 
-const ofBuyers = { since: codesSinceVersion, callers: ['buyers'] } as const
+const ofBuyers = { callers: ['buyers'] } as const
 
 export const codeCalls = {
   askForCode: command('askForCode', {

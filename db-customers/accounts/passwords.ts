@@ -50,7 +50,6 @@ export const passwordCalls = {
   }),
 
   recordFailedLogin: command('recordFailedLogin', {
-    since: 1,
     callers: ['sellers', 'buyers'],
     shape: login.extend({ windowSeconds: field.windowSeconds }),
     prefetch: (body, keys) => keys.add(attempts, ...failedLoginKeys(body)),
@@ -65,7 +64,6 @@ export const passwordCalls = {
 
   changePassword: command('changePassword', {
     ...endsSessions,
-    since: 2,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'WRONG_PASSWORD'],
     shape: newPassword,

@@ -9,7 +9,7 @@ import { writeMail } from '../../replication/mail/rows.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { emailKey, limitsOfMailbox, stampOf, takeAttempt } from '../mail/rows.ts'
-import { signedUpWithHashSql, signUpsSinceVersion } from '../mail/sign-ups.ts'
+import { signedUpWithHashSql } from '../mail/sign-ups.ts'
 import { emails, signUps } from '../mail/tables.ts'
 import { countAttempt, keyOfSignUp } from './attempts.ts'
 import { createAccount } from './calls.ts'
@@ -27,7 +27,6 @@ const newBuyer = z.object({
 
 export const signUpCalls = {
   signUp: command('signUp', {
-    since: signUpsSinceVersion,
     callers: ['buyers'],
     refusals: ['RATE_LIMITED', 'USERNAME_TAKEN'],
     shape: newBuyer,

@@ -57,7 +57,7 @@ it('remembers an address once, and lists first the one that was chosen last [J6]
 })
 
 it('replaces a corrected address, and keeps it only for its purchases [J6]', async () => {
-  world.tables.put(groupVersionTable, { one: true, version: 30 })
+  world.tables.put(groupVersionTable, { one: true, version: 31 })
   const offered = () => listed().filter((id) => (rowOf(id)?.place ?? 0) > 0)
   const rowOf = (id: string) => world.tables.all(addresses).find((row) => row.id === id)
   await world.must(choose('typo', 'Aad'))
@@ -77,7 +77,7 @@ it("replaces no other buyer's address, and none before the group's upgrade", asy
   world.tables.put(groupVersionTable, { one: true, version: 24 })
   await world.must(choose('a', 'Aad'))
   await world.must({ ...choose('b', 'Ada'), replaces: 'a' })
-  world.tables.put(groupVersionTable, { one: true, version: 30 })
+  world.tables.put(groupVersionTable, { one: true, version: 31 })
   await world.shopper('bob')
   await world.must({ ...choose('c', 'Bob', 'bob'), replaces: 'a' })
   expect(listed().sort()).toEqual(['a', 'b', 'c'])

@@ -71,7 +71,6 @@ export const addressCalls = {
   }),
 
   eraseAddress: command('eraseAddress', {
-    since: 12,
     callers: ['buyers'],
     refusals: ['ADDRESS_NOT_FOUND', 'ADDRESS_IN_USE'],
     shape: erasure,
@@ -80,7 +79,6 @@ export const addressCalls = {
   }),
 
   keepAddress: command('keepAddress', {
-    since: 12,
     callers: ['buyers'],
     shape: z.object({ addressId: atPartner, recipient }),
     async apply({ addressId: id, recipient }, tables) {
@@ -93,7 +91,6 @@ export const addressCalls = {
   }),
 
   dropAddresses: command('dropAddresses', {
-    since: 12,
     callers: ['buyers'],
     shape: z.object({ ids: z.array(atPartner).max(IDS_MAX) }),
     async apply({ ids }, tables) {

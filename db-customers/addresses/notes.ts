@@ -10,8 +10,6 @@ import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import type { PurchaseRow } from '../purchases/tables.ts'
 import type { AddressRow } from './tables.ts'
 
-const notesSinceVersion = 16
-
 /** An address keeps those of its latest purchases. So one command can erase them all. */
 export const NOTES_MAX = 1_000
 
@@ -51,8 +49,7 @@ export function keepNote(
 export const eraseNotesSql = 'DELETE FROM state.notes WHERE kept_with = $1'
 
 export async function eraseNotes(addressId: string, tables: TableSession): Promise<void> {
-  if (await isGroupAt(notesSinceVersion, tables))
-    await tables.execute(eraseNotesSql, [addressId], [notes])
+  if (await isGroupAt('0.4.0', tables)) await tables.execute(eraseNotesSql, [addressId], [notes])
 }
 
 export const notesOfPurchasesSql =

@@ -11,7 +11,6 @@ import { type AddressRow, addresses } from './tables.ts'
 export const LISTED_MAX = 100
 /** Of those that no purchase has used. The oldest are forgotten. */
 const UNUSED_MAX = 20
-const replacingSinceVersion = 30
 
 export const addressesOfBuyerSql = `
   SELECT * FROM state.addresses WHERE buyer_id = $1 ORDER BY place DESC LIMIT ${LISTED_MAX}`
@@ -59,7 +58,7 @@ export async function retireAddress(
   id: string,
   tables: TableSession,
 ): Promise<void> {
-  if (!(await isGroupAt(replacingSinceVersion, tables))) return
+  if (!(await isGroupAt('0.6.0', tables))) return
   const address = await tables.get(addresses, { id })
   if (address?.buyer_id !== buyerId) return
   if (address.purchases === 0) tables.remove(addresses, { id })

@@ -55,7 +55,6 @@ const anyChange = {
 export const cartCalls = {
   addToCart: command('addToCart', {
     ...anyChange,
-    since: 1,
     refusals: [...anyChange.refusals, 'OUT_OF_STOCK', 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
     shape: ownCart.extend({
       itemId: field.itemId,
@@ -75,7 +74,6 @@ export const cartCalls = {
 
   removeFromCart: command('removeFromCart', {
     ...anyChange,
-    since: 1,
     refusals: [...anyChange.refusals, 'NOT_IN_CART'],
     shape: ownCart.extend({
       itemId: field.itemId,
@@ -88,7 +86,6 @@ export const cartCalls = {
 
   clearCart: command('clearCart', {
     ...anyChange,
-    since: 1,
     shape: ownCart,
     apply: ({ tokenHash }, tables, groupTimeMs) =>
       changeCart(tokenHash, tables, groupTimeMs, () => succeed({ lines: [] })),
@@ -96,7 +93,6 @@ export const cartCalls = {
 
   saveCart: command('saveCart', {
     ...anyChange,
-    since: 1,
     shape: ownCart,
     apply: ({ tokenHash }, tables, groupTimeMs) =>
       changeCart(tokenHash, tables, groupTimeMs, () => succeed({}), 'save'),
@@ -105,7 +101,6 @@ export const cartCalls = {
   /** Applies this session's changes to the saved cart. Both carts are then the result. */
   mergeCart: command('mergeCart', {
     ...anyChange,
-    since: 11,
     refusals: [...anyChange.refusals, 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
     shape: ownCart,
     apply({ tokenHash }, tables, groupTimeMs) {
@@ -117,7 +112,6 @@ export const cartCalls = {
 
   acceptCartPrices: command('acceptCartPrices', {
     ...anyChange,
-    since: 1,
     refusals: [...anyChange.refusals, 'CART_CHANGED', 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
     shape: acceptance,
     apply: (accepted, tables, groupTimeMs) =>
@@ -126,7 +120,6 @@ export const cartCalls = {
 
   setDelivery: command('setDelivery', {
     ...anyChange,
-    since: 12,
     callers: ['buyers'],
     refusals: [...anyChange.refusals, 'ADDRESS_NOT_FOUND'],
     shape: ownCart.extend(chosenDelivery.shape),

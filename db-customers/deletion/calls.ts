@@ -16,7 +16,6 @@ import {
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { stepsSinceVersion } from '../../replication/state-machine/steps.ts'
 import { rewriteTraces, traceCursor } from '../../replication/state-machine/traces.ts'
 import { accountKeyMessage } from '../accounts/messages.ts'
 import { provenAccount } from '../accounts/passwords.ts'
@@ -59,7 +58,6 @@ const deletionsSql = `
 
 export const deletionCalls = {
   askForDeletion: command('askForDeletion', {
-    since: 13,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'WRONG_PASSWORD'],
     shape: field.provenSession,
@@ -71,7 +69,6 @@ export const deletionCalls = {
   }),
 
   deleteAccount: command('deleteAccount', {
-    since: 13,
     callers: [],
     refusals: ['ACCOUNT_NOT_FOUND'],
     shape: oneAccount,
@@ -86,7 +83,6 @@ export const deletionCalls = {
 
   /** The caller has found no open order. It looks again afterwards, for a last return. */
   eraseAccount: command('eraseAccount', {
-    since: 13,
     callers: ['buyers'],
     refusals: ['FORBIDDEN', 'PURCHASE_IN_PROGRESS'],
     shape: oneAccount,
@@ -103,7 +99,6 @@ export const deletionCalls = {
   }),
 
   eraseTraces: command('eraseTraces', {
-    since: 13,
     callers: ['buyers'],
     shape: erasure,
     apply: eraseTraces,
@@ -144,7 +139,7 @@ async function eraseTraces(
   }
   if (erasing.length === 0) return succeed({ nextCursor: '' })
   const from = cursor === MORE_ROWS ? '' : cursor
-  if (from === '' && (await isGroupAt(stepsSinceVersion, tables))) {
+  if (from === '' && (await isGroupAt('0.4.0', tables))) {
     for (const account of erasing) {
       if (await eraseMore(account, tables)) return succeed({ nextCursor: MORE_ROWS })
     }

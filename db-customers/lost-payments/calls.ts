@@ -117,7 +117,6 @@ const countSql = `
 
 export const lostPaymentCalls = {
   recordLostPayment: command('recordLostPayment', {
-    since: 26,
     callers: onlyOperator,
     shape: finding,
     apply: record,
@@ -125,7 +124,6 @@ export const lostPaymentCalls = {
   }),
 
   advanceLostPayment: command('advanceLostPayment', {
-    since: 26,
     callers: onlyOperator,
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     shape: step,

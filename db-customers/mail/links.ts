@@ -1,10 +1,9 @@
 /** Sets and confirms the e-mail address of an account. resets.ts resets a password through it. */
 import { z } from 'zod'
-import { codesSinceVersion } from '../../common/email-codes.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { CONFIRMATION_NEEDS_PASSWORD, type LinkKind } from '../../common/office/mail.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { noticesSinceVersion, writeMail } from '../../replication/mail/rows.ts'
+import { writeMail } from '../../replication/mail/rows.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { provenAccount } from '../accounts/passwords.ts'
@@ -36,7 +35,6 @@ const ADDRESSES_PER_DAY = 10
 
 export const linkCalls = {
   setEmail: command('setEmail', {
-    since: 13,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'WRONG_PASSWORD', 'RATE_LIMITED'],
     shape: newEmail,
@@ -45,7 +43,6 @@ export const linkCalls = {
   }),
 
   confirmEmail: command('confirmEmail', {
-    since: 13,
     callers: ['sellers', 'buyers'],
     refusals: ['LINK_INVALID', 'WRONG_PASSWORD'],
     shape: confirmation,
@@ -128,10 +125,10 @@ async function confirmEmail(
   if (signUp) tables.remove(signUps, signUp)
   const [before, after] = [email.address, email.pending]
   tables.put(emails, { ...email, address: after, pending: null, revision: email.revision + 1 })
-  const isRecent = await isGroupAt(codesSinceVersion, tables)
+  const isRecent = await isGroupAt('0.6.0', tables)
   // Her next code should lead into the account that she has just given the address to.
   if (isRecent && isHolder) tables.put(lastLogins, { buyer_id: account.id, at_ms: groupTimeMs })
-  if (!(await isGroupAt(noticesSinceVersion, tables))) return succeed({})
+  if (!(await isGroupAt('0.4.0', tables))) return succeed({})
   const isFirst = before === null && (await formerEmailsOf(account, tables)).length === 0
   // An old log entry repeats the mails of a sign-up if another address is confirmed.
   const hasHadMails = isRecent ? signUp !== undefined : signUp?.address === after

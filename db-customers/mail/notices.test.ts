@@ -8,7 +8,7 @@ import { emails } from './tables.ts'
 const account = { role: 'seller', id: 7 } as const
 
 /** An account that has had these addresses: the owner's for a day, and each other for a second. */
-async function after(addresses: readonly string[], version = 17) {
+async function after(addresses: readonly string[], version = 20) {
   const tables = new MemoryTables()
   tables.put(groupVersionTable, { one: true, version })
   let nowMs = 0
@@ -35,7 +35,7 @@ it('an address that comes back is no former one', async () => {
 })
 
 it('a group that is not upgraded keeps no former address, and writes no notice', async () => {
-  const { tables, former } = await after(['a', 'b'], 16)
+  const { tables, former } = await after(['a', 'b'], 14)
   await notify(account, 'password', tables, 0)
   expect([former, tables.all(mails)]).toEqual([[], []])
 })

@@ -9,12 +9,7 @@ import {
 } from '../../common/office/mail.ts'
 import { DAY_MS } from '../../common/time.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import {
-  type Addressee,
-  noticesSinceVersion,
-  noticeToFormerAddresses,
-  writeMail,
-} from '../../replication/mail/rows.ts'
+import { type Addressee, noticeToFormerAddresses, writeMail } from '../../replication/mail/rows.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { emailKey } from './rows.ts'
 import { emails, type FormerEmailRow, formerEmails } from './tables.ts'
@@ -45,7 +40,7 @@ export async function notify(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
-  if (!(await isGroupAt(noticesSinceVersion, tables))) return
+  if (!(await isGroupAt('0.4.0', tables))) return
   const email = await tables.get(emails, emailKey(account))
   if (!email?.address && (await formerEmailsOf(account, tables)).length === 0) return
   await writeMail(account, { kind: 'notice', about, number: 0 }, tables, groupTimeMs)
@@ -61,7 +56,7 @@ export async function retireAddress(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
-  if (before === after || !(await isGroupAt(noticesSinceVersion, tables))) return
+  if (before === after || !(await isGroupAt('0.4.0', tables))) return
   const kept: FormerEmailRow[] = []
   for (const row of await formerEmailsOf(account, tables)) {
     if (row.address === after) tables.remove(formerEmails, row)

@@ -3,7 +3,6 @@
  * address that it has had will do, so no stranger can ask.
  */
 import { z } from 'zod'
-import { codesSinceVersion } from '../../common/email-codes.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { LOCKED_PASSWORD } from '../../common/office/standing.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
@@ -24,7 +23,6 @@ const recovery = z.object({ account: field.accountKey, email: field.email })
 export const recoveryCalls = {
   recoverAccount: command('recoverAccount', {
     ...endsSessions,
-    since: 17,
     callers: [],
     refusals: ['ACCOUNT_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     shape: recovery,
@@ -42,7 +40,7 @@ async function recoverAccount(
   if (account === undefined) return refuse('ACCOUNT_NOT_FOUND')
   const before = await tables.get(emails, emailKey(key))
   const former = await formerEmailsOf(key, tables)
-  const isRecent = await isGroupAt(codesSinceVersion, tables)
+  const isRecent = await isGroupAt('0.6.0', tables)
   const signUp = isRecent ? await signUpOf(before, tables) : undefined
   const hasHadNone = key.role === 'buyer' && before?.address === null && former.length === 0
   const unproven = isRecent && hasHadNone ? before.pending : null

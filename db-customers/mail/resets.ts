@@ -1,6 +1,5 @@
 /** Sends the link that resets a forgotten password, and sets the new one. */
 import { z } from 'zod'
-import { codesSinceVersion } from '../../common/email-codes.ts'
 import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
@@ -23,17 +22,8 @@ import {
   takeAttempt,
   takeResetLink,
 } from './rows.ts'
-import {
-  mailedAddress,
-  reachableSignUpsSql,
-  signUpOf,
-  signUpsSinceVersion,
-  unprovenBuyerOf,
-} from './sign-ups.ts'
+import { mailedAddress, reachableSignUpsSql, signUpOf, unprovenBuyerOf } from './sign-ups.ts'
 import { type EmailRow, emails, type SignUpRow, signUps } from './tables.ts'
-
-/** Before this version, a reset leaves the counts of failed logins as they are. */
-const liftsLockSinceVersion = 23
 
 const forgotten = z.object({
   role: field.role,
@@ -53,7 +43,6 @@ type ResetOutcome = { readonly hasWrongDigits?: true }
 
 export const resetCalls = {
   askForReset: command('askForReset', {
-    since: 13,
     callers: ['sellers', 'buyers'],
     refusals: ['RATE_LIMITED'],
     shape: forgotten,
@@ -63,7 +52,6 @@ export const resetCalls = {
 
   resetPassword: command('resetPassword', {
     ...endsSessions,
-    since: 13,
     callers: ['sellers', 'buyers'],
     refusals: ['LINK_INVALID', 'CARD_DIGITS_REQUIRED'],
     shape: reset,
@@ -114,8 +102,8 @@ async function signedUp(
   holders: readonly number[],
   tables: TableSession,
 ): Promise<number[]> {
-  if (!(await isGroupAt(signUpsSinceVersion, tables))) return []
-  if (await isGroupAt(codesSinceVersion, tables)) {
+  if (!(await isGroupAt('0.5.0', tables))) return []
+  if (await isGroupAt('0.6.0', tables)) {
     const id = await unprovenBuyerOf({ address }, tables)
     return id === undefined ? [] : [id]
   }
@@ -136,7 +124,7 @@ async function resetPassword(
   if (!found.ok) return found
   const { account, signUp } = found.value
   if (signUp === undefined) return await setPassword(found.value, passwordHash, tables, groupTimeMs)
-  if (!(await isGroupAt(codesSinceVersion, tables))) {
+  if (!(await isGroupAt('0.6.0', tables))) {
     // An old log entry needs no digits, and hides what came before.
     const hidden = await withDetailsHidden(account, tables, groupTimeMs)
     return await setPassword({ ...found.value, account: hidden }, passwordHash, tables, groupTimeMs)
@@ -172,7 +160,8 @@ async function setPassword(
   tables.put(accounts, account)
   // Whoever knew the old password may have asked for the pending address.
   tables.put(emails, { ...email, address, pending: null })
-  if (address !== null && (await isGroupAt(liftsLockSinceVersion, tables))) {
+  // Before 0.5.0, a reset leaves the counts of failed logins as they are.
+  if (address !== null && (await isGroupAt('0.5.0', tables))) {
     for (const usernameKey of [account.username_key, keyOfEmail(address)]) {
       await forgetFailedLogins({ role: account.role, usernameKey }, tables)
     }

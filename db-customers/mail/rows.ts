@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto'
 import { type LinkKind, type MailCause, mailboxOf } from '../../common/office/mail.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { type Addressee, noticesSinceVersion, writeMail } from '../../replication/mail/rows.ts'
+import { type Addressee, writeMail } from '../../replication/mail/rows.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { type AttemptKey, countAttempt, currentCount } from '../accounts/attempts.ts'
 import { type AccountRow, attempts } from '../accounts/tables.ts'
@@ -29,7 +29,8 @@ export async function mailAccount(
   groupTimeMs: number,
 ): Promise<void> {
   const email = await tables.get(emails, emailKey(to))
-  const mayWait = cause.kind === 'standing' && (await isGroupAt(noticesSinceVersion, tables))
+  // Before 0.4.0, nothing is written to an unconfirmed address.
+  const mayWait = cause.kind === 'standing' && (await isGroupAt('0.4.0', tables))
   const signUp = await signUpOf(email, tables)
   if (signUp && cause.kind === 'purchase') tables.put(signUps, { ...signUp, has_bought: true })
   if (!(mailedAddress(email, signUp) || (mayWait && email?.pending))) return

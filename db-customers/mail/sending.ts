@@ -22,7 +22,6 @@ import * as field from '../fields.ts'
 import type { Contact__Output, OutboxMail__Output } from '../gen/index.ts'
 import { formerKeys } from './notices.ts'
 import { emailKey, limitsOfMailbox, stampOf, takeAttempt } from './rows.ts'
-import { signUpsSinceVersion } from './sign-ups.ts'
 import { emails, formerEmails, outbox, type OutboxRow, signUps } from './tables.ts'
 
 /** The outbox has only the latest mails. */
@@ -70,7 +69,6 @@ export const sendingCalls = {
 
   /** Both groups write mails about orders, so the sender has them counted here. */
   countUnconfirmedMail: command('countUnconfirmedMail', {
-    since: signUpsSinceVersion,
     callers: ['buyers'],
     refusals: ['RATE_LIMITED'],
     shape: z.object({ email: field.email }),
@@ -84,7 +82,6 @@ export const sendingCalls = {
 
   /** A mail that is there already stays as it is. */
   keepMail: command('keepMail', {
-    since: 13,
     callers: ['buyers'],
     shape: z.object({ mail: keptMail }),
     apply: ({ mail }, tables, groupTimeMs) => keepMail(mail, tables, groupTimeMs),
@@ -93,7 +90,6 @@ export const sendingCalls = {
 
   /** The sender writes it anew, so it has fresh links and goes to the account's present address. */
   resendMail: command('resendMail', {
-    since: 17,
     callers: [],
     refusals: ['MAIL_NOT_FOUND'],
     shape: z.object({ messageId: keptMail.shape.messageId, cause: mailCause }),

@@ -3,8 +3,6 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { type EmailRow, type SignUpRow, signUps } from './tables.ts'
 
-export const signUpsSinceVersion = 23
-
 const withAddressSql = `
   FROM state.sign_ups JOIN state.accounts ON role = 'buyer' AND id = buyer_id
   WHERE lower(address) = lower($1 COLLATE "C")`
@@ -46,7 +44,7 @@ export async function signUpOf(
   tables: TableSession,
 ): Promise<SignUpRow | undefined> {
   if (email?.role !== 'buyer' || email.address !== null || email.pending === null) return undefined
-  if (!(await isGroupAt(signUpsSinceVersion, tables))) return undefined
+  if (!(await isGroupAt('0.5.0', tables))) return undefined
   return await tables.get(signUps, { buyer_id: email.account_id })
 }
 

@@ -48,7 +48,6 @@ const pageSql = (condition: string): string =>
 
 export const actionCalls = {
   beginAction: command('beginAction', {
-    since: 13,
     callers: [],
     shape: z.object({ action: newAction }),
     async apply({ action: { account, ...fields } }, tables, groupTimeMs) {
@@ -72,7 +71,6 @@ export const actionCalls = {
 
   /** What is done stays in the audit log for ever. */
   endAction: command('endAction', {
-    since: 13,
     callers: [],
     shape: z.object({ serial: integer(1, Number.MAX_SAFE_INTEGER), isDone: z.boolean() }),
     async apply({ serial, isDone }, tables) {

@@ -50,7 +50,6 @@ export const noOperator = { message: 'There is no such operator' }
 
 export const operatorCalls = {
   addOperator: command('addOperator', {
-    since: 13,
     callers: [],
     refusals: ['USERNAME_TAKEN'],
     shape: withPassword.extend({ username: field.username }),
@@ -71,7 +70,6 @@ export const operatorCalls = {
   }),
 
   setOperatorPassword: command('setOperatorPassword', {
-    since: 13,
     callers: [],
     refusals: ['ACCOUNT_NOT_FOUND'],
     shape: withPassword.extend({ tokenHash: keptSession }),
@@ -87,7 +85,6 @@ export const operatorCalls = {
   }),
 
   removeOperator: command('removeOperator', {
-    since: 13,
     callers: [],
     refusals: ['ACCOUNT_NOT_FOUND'],
     shape: named,
@@ -126,7 +123,6 @@ export const operatorCalls = {
   }),
 
   recordFailedOperatorLogin: command('recordFailedOperatorLogin', {
-    since: 13,
     callers: [],
     shape: z.object({ address: field.clientAddress, windowSeconds: field.windowSeconds }),
     async apply({ address, windowSeconds }, tables, groupTimeMs) {
@@ -137,7 +133,6 @@ export const operatorCalls = {
   }),
 
   createOperatorSession: command('createOperatorSession', {
-    since: 13,
     callers: [],
     refusals: ['BAD_CREDENTIALS'],
     shape: newSession,
@@ -163,7 +158,6 @@ export const operatorCalls = {
   }),
 
   endOperatorSession: command('endOperatorSession', {
-    since: 13,
     callers: [],
     refusals: ['UNAUTHENTICATED'],
     shape: ownSession,

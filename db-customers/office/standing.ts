@@ -21,7 +21,6 @@ const decided = z.object({
 
 export const standingCalls = {
   setStanding: command('setStanding', {
-    since: 13,
     callers: [],
     refusals: ['ACCOUNT_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     shape: decided,
@@ -31,7 +30,6 @@ export const standingCalls = {
 
   /** Changes nothing if there is a later revision by now. */
   noteStandingTold: command('noteStandingTold', {
-    since: 13,
     callers: [],
     shape: z.object({ sellerId: field.accountId, revision: integer(1, Number.MAX_SAFE_INTEGER) }),
     async apply({ sellerId: id, revision }, tables) {

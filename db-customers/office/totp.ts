@@ -36,7 +36,6 @@ const attempt = named.extend({ checkedTotp: sealedTotp, step })
 
 export const totpCalls = {
   addOperatorTotp: command('addOperatorTotp', {
-    since: 17,
     callers: [],
     refusals: ['UNAUTHENTICATED', 'WRONG_PASSWORD', 'ILLEGAL_TRANSITION'],
     shape: z.object({
@@ -64,7 +63,6 @@ export const totpCalls = {
   }),
 
   useOperatorCode: command('useOperatorCode', {
-    since: 17,
     callers: [],
     shape: attempt,
     apply: useCode,
@@ -72,7 +70,6 @@ export const totpCalls = {
   }),
 
   removeOperatorTotp: command('removeOperatorTotp', {
-    since: 17,
     callers: [],
     refusals: ['ACCOUNT_NOT_FOUND', 'ILLEGAL_TRANSITION', 'TOTP_REQUIRED'],
     shape: named.extend({ tokenHash: keptSession, checkedTotp }),

@@ -105,7 +105,6 @@ type Step = z.output<typeof purchaseStep>
 
 export const advanceCalls = {
   advancePurchase: command('advancePurchase', {
-    since: 1,
     mustApply: ({ to }) => to !== 'reserved' && to !== 'unpaid',
     callers: ['sellers', 'buyers'],
     refusals: [
@@ -295,7 +294,7 @@ async function mailFailure(
 ): Promise<void> {
   const wasHeld = transitions.some(({ state }) => ['queued', 'review', 'approved'].includes(state))
   const isGivenUp = failure_code === 'PURCHASE_CANCELLED' || failure_code === 'PURCHASE_EXPIRED'
-  if (!wasHeld || isGivenUp || !(await isGroupAt(30, tables))) return
+  if (!wasHeld || isGivenUp || !(await isGroupAt('0.6.0', tables))) return
   const buyer = { role: 'buyer', id: buyer_id } as const
   await mailAccount(buyer, { kind: 'failure', about: id }, tables, groupTimeMs)
 }

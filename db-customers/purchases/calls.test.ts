@@ -199,7 +199,7 @@ describe('claims', () => {
     const early = (expected: number) => ({ ...claim(expected), isEarly: true }) as const
     world.tables.put(groupVersionTable, { one: true, version: 14 })
     expect(await world.codeOf(early(1))).toBe('STALE_CLAIM')
-    world.tables.put(groupVersionTable, { one: true, version: 15 })
+    world.tables.put(groupVersionTable, { one: true, version: 20 })
     expect(await world.must(early(1))).toMatchObject({ claim: 2, claimed_by: 'buyer-2' })
     expect(await world.codeOf(early(1))).toBe('STALE_CLAIM')
     expect(await world.codeOf(advance('p1', 'failed'))).toBe('STALE_CLAIM')

@@ -33,7 +33,6 @@ const idleFor = z.object({ idleMs: integer(0, Number.MAX_SAFE_INTEGER), limit: p
 
 export const claimCalls = {
   claimPurchase: command('claimPurchase', {
-    since: 1,
     callers: ['sellers', 'buyers'],
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION', 'STALE_CLAIM'],
     shape: claim,
@@ -79,7 +78,7 @@ async function claimPurchase(
     })
   }
   // While a purchase waits, the end of its claim is the time limit of its review or its payment.
-  const isEarly = body.isEarly && !isWaiting(purchase.state) && (await isGroupAt(15, tables))
+  const isEarly = body.isEarly && !isWaiting(purchase.state) && (await isGroupAt('0.4.0', tables))
   const isFree = isEarly || purchase.claim_expires_at_ms <= groupTimeMs
   if (body.expected !== purchase.claim || !isFree) return staleClaim(purchase)
   const claimed = withNextClaim(purchase, body, groupTimeMs)

@@ -16,7 +16,7 @@ export async function noteRestoreTime(
   { atMs, isCopy }: Restored,
   tables: TableSession,
 ): Promise<void> {
-  if (!isCopy && !(await isGroupAt(25, tables))) return
+  if (!isCopy && !(await isGroupAt('0.6.0', tables))) return
   const value = Math.max((await lastNumber(restoreCounter, tables)) + 1, atMs)
   tables.put(counters, { name: restoreCounter, value })
 }

@@ -80,7 +80,6 @@ const refusals = [
 ] as const
 
 const withCard = command('openPurchase', {
-  since: 1,
   callers: ['sellers', 'buyers'],
   refusals,
   shape: newPurchase,
@@ -91,7 +90,6 @@ const withCard = command('openPurchase', {
 })
 
 const hosted = command('openHostedPurchase', {
-  since: 14,
   callers: ['buyers'],
   refusals: [...refusals, 'QUANTITY_LIMIT'],
   shape: newHostedPurchase,
@@ -102,7 +100,6 @@ const hosted = command('openHostedPurchase', {
 })
 
 const atPickup = command('openPickupPurchase', {
-  since: 29,
   callers: ['buyers'],
   refusals,
   shape: newPickupPurchase,

@@ -12,9 +12,6 @@ import { tickets } from '../queue/tables.ts'
 import { inState } from './rows.ts'
 import { type PurchaseRow, purchases } from './tables.ts'
 
-/** Before this data version, such purchases went on. */
-const SINCE_VERSION = 31
-
 /** The largest purchase has some 100 kB. Group time ends the others. */
 export const ENDED_AT_ONCE = 10
 
@@ -35,7 +32,8 @@ export async function endPurchasesOfSuspended(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<'more' | 'done'> {
-  if (!(await isGroupAt(SINCE_VERSION, tables))) return 'done'
+  // Before 0.6.0, the purchases of a suspended buyer go on.
+  if (!(await isGroupAt('0.6.0', tables))) return 'done'
   // A new group must store nothing, because only an empty one takes a backup.
   if ((await lastNumber('purchase', tables)) === 0) return 'done'
   if (buyerId === 0 && (await lastNumber(SETTLED, tables)) === 1) return 'done'
@@ -70,7 +68,7 @@ export async function refuseIfSuspended(
   { id, buyer_id }: PurchaseRow,
   tables: TableSession,
 ): Promise<Outcome<never> | undefined> {
-  if (!(await isGroupAt(SINCE_VERSION, tables))) return undefined
+  if (!(await isGroupAt('0.6.0', tables))) return undefined
   if ((await accountAt('buyer', buyer_id, tables)).standing?.state !== 'suspended') return undefined
   return refuse('STALE_CLAIM', { message: `Purchase ${id} is given up: its buyer is suspended` })
 }

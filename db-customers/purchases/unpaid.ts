@@ -28,7 +28,6 @@ const cancellation = takeOver.omit({ expected: true }).extend({ buyerId: field.a
 
 export const unpaidCalls = {
   claimUnpaidPurchase: command('claimUnpaidPurchase', {
-    since: 14,
     mustApply: true,
     callers: ['buyers'],
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION', 'STALE_CLAIM'],
@@ -39,7 +38,6 @@ export const unpaidCalls = {
   }),
 
   cancelPurchase: command('cancelPurchase', {
-    since: 14,
     callers: ['buyers'],
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     shape: cancellation,

@@ -25,7 +25,6 @@ const admission = z.object({
 
 export const queueCalls = {
   admitPurchases: command('admitPurchases', {
-    since: 7,
     callers: ['buyers'],
     shape: admission,
     apply: admitPurchases,

@@ -71,7 +71,6 @@ const refundStep = z.object({
 })
 
 const opening = command('openRefund', {
-  since: 7,
   mustApply: ({ sellerId }) => sellerId === 0,
   callers: ['sellers', 'buyers'],
   // A seller refunds its own sales, and a buyer server what an order owes.
@@ -90,7 +89,6 @@ export const refundCalls = {
   openRefund: opening,
 
   advanceRefund: command('advanceRefund', {
-    since: 7,
     mustApply: true,
     callers: ['buyers'],
     refusals: ['REFUND_NOT_FOUND'],

@@ -51,7 +51,6 @@ const ofItem = { table: itemReports, where: 'item_id = $1' }
 
 export const reportCalls = {
   reportItem: command('reportItem', {
-    since: 13,
     callers: ['buyers'],
     refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'ACCOUNT_RESTRICTED', 'QUANTITY_LIMIT'],
     shape: newReport,
@@ -61,7 +60,6 @@ export const reportCalls = {
   }),
 
   reportItemAsGuest: command('reportItemAsGuest', {
-    since: 29,
     callers: ['buyers'],
     refusals: ['QUANTITY_LIMIT'],
     shape: guestReport,
@@ -80,7 +78,6 @@ export const reportCalls = {
 
   /** Closes some. Repeat it until it closes none. */
   closeItemReports: command('closeItemReports', {
-    since: 13,
     callers: [],
     shape: z.object({ itemId: field.itemId }),
     async apply({ itemId }, tables) {

@@ -27,7 +27,6 @@ const declines = z.object({
 
 export const screeningCalls = {
   decideReview: command('decideReview', {
-    since: 7,
     callers: [],
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     shape: decision,
@@ -38,7 +37,6 @@ export const screeningCalls = {
 
   /** It needs no claim, and takes a purchase in any state. Late and repeated calls do no harm. */
   countDeclines: command('countDeclines', {
-    since: 29,
     callers: ['buyers'],
     shape: declines,
     prefetch: prefetchPurchase,

@@ -3,7 +3,6 @@
  * time. A buyer's session has a cart, which ends with it.
  */
 import { z } from 'zod'
-import { codesSinceVersion } from '../../common/email-codes.ts'
 import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
@@ -54,7 +53,6 @@ type NewSession = z.output<typeof newSession> & { readonly hasBase?: true }
 
 export const sessionCalls = {
   createSession: command('createSession', {
-    since: 1,
     callers: ['sellers', 'buyers'],
     refusals: ['ACCOUNT_NOT_FOUND', 'BAD_CREDENTIALS'],
     shape: newSession.transform((body): NewSession => ({ ...body, hasBase: true })),
@@ -67,7 +65,6 @@ export const sessionCalls = {
   }),
 
   touchSession: command('touchSession', {
-    since: 1,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED'],
     shape: field.ownSession,
@@ -83,7 +80,6 @@ export const sessionCalls = {
   /** An open purchase of the session's cart goes on without the session. */
   endSession: command('endSession', {
     ...endsSessions,
-    since: 1,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED'],
     shape: field.ownSession,
@@ -100,7 +96,6 @@ export const sessionCalls = {
   /** Ends any session of the account. */
   endSessionById: command('endSessionById', {
     ...endsSessions,
-    since: 2,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'SESSION_NOT_FOUND'],
     shape: field.ownSession.extend({
@@ -122,7 +117,6 @@ export const sessionCalls = {
 
   endOtherSessions: command('endOtherSessions', {
     ...endsSessions,
-    since: 2,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED'],
     shape: field.ownSession,
@@ -176,7 +170,7 @@ async function createSession(
     const lines = await (body.hasBase ? copySavedCart : getSavedLines)(accountId, tables)
     const base = body.hasBase ? lines : null
     putCart({ token_hash: tokenHash, lines, locked_by: null, base, delivery: null }, tables)
-    if (await isGroupAt(codesSinceVersion, tables)) {
+    if (await isGroupAt('0.6.0', tables)) {
       tables.put(lastLogins, { buyer_id: accountId, at_ms: groupTimeMs })
     }
   }

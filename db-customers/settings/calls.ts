@@ -101,7 +101,6 @@ export const settingsCalls = {
   }),
 
   changeSettings: command('changeSettings', {
-    since: 13,
     callers: [],
     shape: change,
     async apply({ name, colour, categories, sellersNeedApproval }, tables) {
@@ -120,7 +119,6 @@ export const settingsCalls = {
 
   /** Not a field of `changeSettings`: stored logs have it as a command of its own. */
   requireSetup: command('requireSetup', {
-    since: 19,
     callers: [],
     shape: z.object({ isRequired: z.boolean() }),
     apply: async ({ isRequired }, tables) =>
@@ -129,7 +127,6 @@ export const settingsCalls = {
   }),
 
   setLogo: command('setLogo', {
-    since: 13,
     callers: [],
     shape: z.object({ logo: logo.nullable() }),
     async apply({ logo }, tables) {
@@ -141,7 +138,6 @@ export const settingsCalls = {
   }),
 
   changeFrontPage: command('changeFrontPage', {
-    since: 20,
     callers: [],
     shape: frontPageChange,
     async apply({ headline, text, sellWithUs, picture, removesPicture }, tables) {
@@ -173,7 +169,6 @@ export const settingsCalls = {
   }),
 
   setLegalPage: command('setLegalPage', {
-    since: 13,
     callers: [],
     refusals: ['QUANTITY_LIMIT'],
     shape: z.object({ page }),
@@ -193,7 +188,6 @@ export const settingsCalls = {
   }),
 
   removeLegalPage: command('removeLegalPage', {
-    since: 13,
     callers: [],
     refusals: ['PAGE_NOT_FOUND'],
     shape: z.object({ slug }),

@@ -23,8 +23,6 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { REVISION_COUNTER, shopLogos, type ShopPage, type ShopRow, shops } from './tables.ts'
 
-const since = 20
-
 const lines = (lengthMax: number) =>
   z
     .string()
@@ -66,7 +64,6 @@ const logo = z
 
 export const shopCalls = {
   changeShop: command('changeShop', {
-    since,
     callers: ['sellers'],
     refusals: ['QUANTITY_LIMIT'],
     shape: shopChange,
@@ -75,7 +72,6 @@ export const shopCalls = {
   }),
 
   setShopLogo: command('setShopLogo', {
-    since,
     callers: ['sellers'],
     shape: z.object({ sellerId: field.accountId, logo: logo.nullable() }),
     async apply({ sellerId: seller_id, logo }, tables) {
@@ -148,7 +144,7 @@ function changed(page: ShopPage, change: object | null): ShopPage {
 
 /** An empty row stays, so that the index of names forgets the name, too. */
 export async function eraseShop(sellerId: number, tables: TableSession): Promise<void> {
-  if (!(await isGroupAt(since, tables))) return
+  if (!(await isGroupAt('0.4.0', tables))) return
   tables.remove(shopLogos, { seller_id: sellerId })
   await putShop(emptyShop(sellerId), tables)
 }

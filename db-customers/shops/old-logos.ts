@@ -12,7 +12,6 @@ import {
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import {
   checkPage,
-  checkSinceVersion,
   cleaned,
   endPicturePage,
   PAGE_PICTURES_MAX,
@@ -74,7 +73,6 @@ export const oldLogoCalls = {
 
   /** It keeps a logo that was chosen meanwhile. Nobody can copy a logo, so one pass is enough. */
   cleanPicture: command('cleanPicture', {
-    since: checkSinceVersion,
     callers: ['buyers'],
     shape: uncleanPicture
       .extend({ owner: z.string().regex(/^\d{1,15}$/) })

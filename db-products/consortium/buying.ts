@@ -32,7 +32,6 @@ const delivery = ofTrade.extend({
 
 export const buyingCalls = {
   noteHold: command('noteHold', {
-    since: 9,
     mustApply: true,
     callers: ['buyers'],
     refusals: ['PURCHASE_NOT_FOUND'],
@@ -42,7 +41,6 @@ export const buyingCalls = {
   }),
 
   noteDelivery: command('noteDelivery', {
-    since: 9,
     mustApply: true,
     callers: ['buyers'],
     shape: fromJson(delivery),
@@ -52,7 +50,6 @@ export const buyingCalls = {
 
   /** The customers group has this refund now. */
   noteRefund: command('noteRefund', {
-    since: 9,
     mustApply: true,
     callers: ['buyers'],
     shape: fromJson(ofTrade.extend({ refundId: field.purchaseId })),
@@ -84,7 +81,7 @@ async function noteHold(
   }))
   // No server accepts such prices. Their sum could not be stored, and would stop every replica.
   const worth = lines.reduce((sum, { price, quantity }) => sum + price * quantity, 0)
-  if (worth > AMOUNT_MAX && (await isGroupAt(15, tables))) {
+  if (worth > AMOUNT_MAX && (await isGroupAt('0.4.0', tables))) {
     return refuse('INVALID_ARGUMENT', { message: 'The total of the trade would be too large' })
   }
   return succeed(

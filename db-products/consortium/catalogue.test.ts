@@ -83,7 +83,7 @@ it('a copy gets the details that 0.5.0 lacks only once the group is upgraded', a
     await whole('3-1', { details })
     return tables.all(items)[0]?.details
   }
-  expect([await detailsAt(24), await detailsAt(29)]).toEqual([{ description: 'Sharp' }, details])
+  expect([await detailsAt(24), await detailsAt(31)]).toEqual([{ description: 'Sharp' }, details])
 })
 
 it('a catalogue that was loaded without details is due to be loaded again', async () => {

@@ -78,7 +78,7 @@ async function asGroupKnows(
   offered: OfferedItem | undefined,
   tables: TableSession,
 ): Promise<OfferedItem | undefined> {
-  if (offered === undefined || (await isGroupAt(29, tables))) return offered
+  if (offered === undefined || (await isGroupAt('0.6.0', tables))) return offered
   return { ...offered, details: detailsIn(offered.details, ({ since = 0 }) => since < 29) }
 }
 

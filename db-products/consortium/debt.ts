@@ -8,9 +8,6 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 
-/** Before this version, no partner has a limit for its debt. */
-export const debtSinceVersion = 29
-
 const creditOf = (partner: string): string => `credit of ${partner}`
 
 type Wanted = { readonly partner: string; readonly creditMax?: number | undefined }
@@ -21,7 +18,8 @@ export async function grantCredit(
   worth: number,
   tables: TableSession,
 ): Promise<boolean> {
-  if (creditMax === undefined || !(await isGroupAt(debtSinceVersion, tables))) return true
+  // Before 0.6.0, no partner has a limit for its debt.
+  if (creditMax === undefined || !(await isGroupAt('0.6.0', tables))) return true
   if ((await lastNumber(creditOf(partner), tables)) + worth > creditMax) return false
   await nextNumber(creditOf(partner), tables, worth)
   return true

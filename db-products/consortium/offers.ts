@@ -33,7 +33,6 @@ const catalogueStep = z.object({
 
 export const offerCalls = {
   takeOffers: command('takeOffers', {
-    since: 9,
     callers: ['buyers'],
     refusals: ['STALE_CLAIM'],
     shape: fromJson(catalogueStep),

@@ -20,7 +20,7 @@ import type { TradedRefund__Output } from '../gen/index.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost, minus } from '../items/units.ts'
 import { ordersOfPurchase } from '../orders/rows.ts'
-import { decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
+import { type SellerOrderRow } from '../orders/tables.ts'
 import { keptOf } from '../orders/units.ts'
 import { decideRefund, fateOf, placeUnits } from '../refunds/decide.ts'
 import { countUnits } from '../refunds/recovery/count.ts'
@@ -53,7 +53,6 @@ const newRefund = ownRefund.extend({
 })
 
 const refunding = command('refundTradedSale', {
-  since: 12,
   mustApply: true,
   callers: ['sellers'],
   route: 'seller',
@@ -179,7 +178,7 @@ async function decidingOrderOf(
   sale: SaleRow,
   tables: TableSession,
 ): Promise<SellerOrderRow | undefined> {
-  if (!(await isGroupAt(decisionsSinceVersion, tables))) return undefined
+  if (!(await isGroupAt('0.4.0', tables))) return undefined
   const orders = await ordersOfPurchase(sale.purchase_id, tables)
   return orders.find(({ seller_id }) => seller_id === sale.seller_id)
 }

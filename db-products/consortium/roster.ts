@@ -74,10 +74,7 @@ async function setPaused(
 export const pausePartners = (tables: TableSession): Promise<unknown> =>
   setPaused(() => true, tables)
 
-/** Until a group has this version, it resumes all partners at once. */
-const exceptSinceVersion = 28
-
-const ofOperator = { since: 12, callers: [], reply: (): object => ({}) } as const
+const ofOperator = { callers: [], reply: (): object => ({}) } as const
 
 export const rosterCalls = {
   nameMarketplace: command('nameMarketplace', {
@@ -134,7 +131,8 @@ export const rosterCalls = {
     ...ofOperator,
     shape: z.object({ except: z.array(name).max(partnerLimits.partnersMax).optional() }),
     async apply({ except = [] }, tables) {
-      const staying = (await isGroupAt(exceptSinceVersion, tables)) ? except : []
+      // Before 0.6.0, a group resumes all partners at once.
+      const staying = (await isGroupAt('0.6.0', tables)) ? except : []
       return await setPaused((one) => one.isPaused && staying.includes(one.name), tables)
     },
   }),

@@ -28,7 +28,6 @@ import { olderOfferOf } from '../items/older-offer.ts'
 import { findItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { estimateItems } from '../items/weights.ts'
-import { modesSinceVersion } from '../ledger/live.ts'
 import {
   type DeliveryRule,
   reserveDelivery,
@@ -97,7 +96,6 @@ const revocation = z.object({ partner, withdraws: z.boolean() })
 
 export const sellingCalls = {
   holdUnits: command('holdUnits', {
-    since: 9,
     callers: ['buyers'],
     shape: (context) => fromJson(holdRequest).transform(withDeliveryRule(context)),
     costlyFor: ({ lines, partner }) => (areManyLines(lines) ? `partner ${partner}` : undefined),
@@ -116,7 +114,6 @@ export const sellingCalls = {
   }),
 
   settleHold: command('settleHold', {
-    since: 9,
     mustApply: true,
     callers: ['buyers'],
     shape: (context) => fromJson(settlement).transform(makingOrders(context)),
@@ -125,7 +122,6 @@ export const sellingCalls = {
   }),
 
   revoke: command('revoke', {
-    since: 9,
     // Only the operator.
     callers: [],
     shape: fromJson(revocation),
@@ -182,7 +178,8 @@ async function holdUnits(
     return { itemId: idOf(category, serial), quantity, price, cancelled: 0 }
   })
   const parcels = command.followsOrders ? parcelsOf(goods, delivery) : null
-  const mode = command.mode && (await isGroupAt(modesSinceVersion, tables)) ? command.mode : null
+  // Before 0.6.0, a trade does not record whether its money is real.
+  const mode = command.mode && (await isGroupAt('0.6.0', tables)) ? command.mode : null
   const trade = { ...newTrade(key, { month, state: 'held', lines }), parcels, mode }
   return succeed(putTrade(trade, tables, evidence))
 }

@@ -85,7 +85,6 @@ export const deletionCalls = {
   }),
 
   eraseAccount: command('eraseAccount', {
-    since: 13,
     callers: ['buyers'],
     route: 'chosen',
     shape: z.object({ account, cursor: rowCursor }),
@@ -95,7 +94,6 @@ export const deletionCalls = {
   }),
 
   eraseTraces: command('eraseTraces', {
-    since: 13,
     callers: ['buyers'],
     route: 'chosen',
     shape: z.object({ accounts: z.array(account).max(100), cursor: traceCursor }),

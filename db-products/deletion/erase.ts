@@ -12,7 +12,7 @@ import { changeSome } from '../../replication/state-machine/steps.ts'
 import { erasePayee } from '../ledger/payees.ts'
 import { ERASED, erasedPlace, withoutWords } from '../orders/erased.ts'
 import { orderAt } from '../orders/rows.ts'
-import { endingsSinceVersion, type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
+import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { reservations } from '../reservations/tables.ts'
 import { shipping } from '../sellers/tables.ts'
 import { Step } from '../step.ts'
@@ -51,7 +51,7 @@ export async function eraseWords(
   const { rows } = await tables.select(ordersSql(`${account.role}_id`), values)
   const found = rows as Pick<SellerOrderRow, 'id' | 'placed_at_ms'>[]
   const step = await Step.begin(tables)
-  const keepsKinds = await isGroupAt(endingsSinceVersion, tables)
+  const keepsKinds = await isGroupAt('0.6.0', tables)
   let reached = `o${placedAtMs}-${id}`
   for await (const key of step.through(sellerOrders, found)) {
     const order = await orderAt(key.id, step)

@@ -12,7 +12,7 @@ import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import * as field from '../fields.ts'
 import { refuseField } from '../items/outcomes.ts'
 import { spareOf, warehouseOf, withOwedSettled, withUnits } from '../items/stock.ts'
-import { countedSinceVersion, type ItemRow } from '../items/tables.ts'
+import { type ItemRow } from '../items/tables.ts'
 
 /** Without `units` and `change`, the item only remembers `id` and `imported`. */
 export const warehouseCount = z.object({
@@ -48,7 +48,8 @@ export async function afterCount(
     const message = `Open purchases and orders hold ${least} units. Count again when they have ended`
     return refuse('TOO_FEW_UNITS', { message, details: { available: item.quantity } })
   }
-  const counted = (await isGroupAt(countedSinceVersion, tables))
+  // Before 0.5.0, an item does not remember what a count has changed.
+  const counted = (await isGroupAt('0.5.0', tables))
     ? { added: more + owedBefore - owed, addedByHand: 0, owed }
     : null
   const imported = count.imported ?? null

@@ -44,7 +44,6 @@ function changesToWeigh(given: readonly NewItem[]): ItemChange[] {
 }
 
 const createItem = command('createItem', {
-  since: 1,
   callers: ['sellers', 'buyers'],
   route: 'seller',
   refusals: ['ID_TAKEN', 'QUANTITY_LIMIT', 'ACCOUNT_RESTRICTED'],
@@ -58,7 +57,6 @@ const createItem = command('createItem', {
 })
 
 const createItems = command('createItems', {
-  since: 4,
   callers: ['sellers', 'buyers'],
   route: 'seller',
   refusals: ['QUANTITY_LIMIT'],

@@ -46,7 +46,6 @@ const changeToWeigh = (edit: Edit): ItemChange => ({
 
 export const editCalls = {
   changePrice: command('changePrice', {
-    since: 1,
     callers: ['sellers', 'buyers'],
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH'],
@@ -62,7 +61,6 @@ export const editCalls = {
   }),
 
   changeUnits: command('changeUnits', {
-    since: 1,
     callers: ['sellers', 'buyers'],
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'TOO_FEW_UNITS', 'QUANTITY_LIMIT'],
@@ -82,7 +80,6 @@ export const editCalls = {
   }),
 
   editItem: command('editItem', {
-    since: 10,
     callers: ['sellers'],
     route: 'seller',
     refusals: [
@@ -106,7 +103,6 @@ export const editCalls = {
   }),
 
   editItems: command('editItems', {
-    since: 10,
     callers: ['sellers'],
     route: 'seller',
     refusals: ['QUANTITY_LIMIT'],
@@ -123,7 +119,6 @@ export const editCalls = {
   }),
 
   removeItems: command('removeItems', {
-    since: 6,
     callers: ['sellers', 'buyers'],
     route: 'seller',
     refusals: ['STILL_IN_STORES'],

@@ -11,13 +11,8 @@ import { settling } from '../orders/money/bank.ts'
 import { leftOf } from '../orders/money/rules.ts'
 import { type Placed, unitsIn, withParts } from '../orders/parts.ts'
 import { orderAt, withDecided, withRequest } from '../orders/rows.ts'
-import {
-  type DecidedCancellation,
-  type SellerOrderRow,
-  writeOffsSinceVersion,
-} from '../orders/tables.ts'
+import { type DecidedCancellation, type SellerOrderRow } from '../orders/tables.ts'
 import { openOf } from '../orders/units.ts'
-import { oneTillSinceVersion } from '../stores/access.ts'
 import { updateStore } from '../stores/shelves.ts'
 import { type StoreOrderRow, storeOrders } from '../stores/tables.ts'
 import { noteCancellation, putOrder } from './changes.ts'
@@ -31,7 +26,8 @@ export async function takenFromStores(
   tables: TableSession,
 ): Promise<Units[]> {
   const accepted = unitsIn(placed, 'accepted')
-  if (accepted.length === 0 || !(await isGroupAt(oneTillSinceVersion, tables))) return []
+  // Before 0.6.0, only a buyer can ask a till to give units up.
+  if (accepted.length === 0 || !(await isGroupAt('0.6.0', tables))) return []
   return minus(units, minus(openOf(placed.order), accepted))
 }
 
@@ -53,7 +49,7 @@ export async function fateConflict(
 ): Promise<string | undefined> {
   const { id, cancel_request } = placed.order
   const earlier = cancel_request?.decided
-  if (!earlier || !(await isGroupAt(writeOffsSinceVersion, tables))) return undefined
+  if (!earlier || !(await isGroupAt('0.6.0', tables))) return undefined
   const asked = await takenFromStores(placed, lines, tables)
   const isSame = !earlier.isUncollected && isRestocked === earlier.isRestocked
   const writesOffAll = !isRestocked && minus(earlier.lines, asked).length === 0
@@ -134,7 +130,7 @@ async function restOf(
 /** After a part has ended. Its order may have more units of those items, which were not meant. */
 export async function dropUnaccepted(orderId: number, tables: TableSession): Promise<void> {
   // Reading the order could end the step of an old log entry earlier (step.ts).
-  if (!(await isGroupAt(oneTillSinceVersion, tables))) return
+  if (!(await isGroupAt('0.6.0', tables))) return
   const order = await orderAt(orderId, tables)
   const decided = order.cancel_request?.decided
   if (decided === undefined) return

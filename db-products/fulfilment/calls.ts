@@ -58,7 +58,6 @@ function costlyFor({ lines, sellerId, buyerId }: Omit<z.output<typeof cancellati
 }
 
 const cancelling = command('cancelOrder', {
-  since: 12,
   callers: ['sellers', 'buyers'],
   callersWith: unlessOfHouse,
   route: 'order',
@@ -72,7 +71,6 @@ const cancelling = command('cancelOrder', {
 
 export const orderCalls = {
   shipOrder: command('shipOrder', {
-    since: 12,
     callers: ['sellers'],
     callersWith: unlessOfHouse,
     route: 'order',
@@ -86,7 +84,6 @@ export const orderCalls = {
 
   /** Repeats need no key, so they may come from another file, on another day. */
   shipOnce: command('shipOnce', {
-    since: 19,
     callers: ['sellers'],
     callersWith: unlessOfHouse,
     route: 'order',

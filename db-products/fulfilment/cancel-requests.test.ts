@@ -119,7 +119,7 @@ it('at a store, is ready as far as the till has accepted it [J21]', async () => 
 })
 
 it('reminds the seller three days after the first request [J17, J21]', async () => {
-  tables.put(groupVersionTable, { one: true, version: 23 })
+  tables.put(groupVersionTable, { one: true, version: 24 })
   await order(true)
   await ready()
   await cancel()

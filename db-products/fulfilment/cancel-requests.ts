@@ -22,7 +22,6 @@ import { notePickupChanged, putOrder } from './changes.ts'
 const refusal = sellersOrder.extend({ reason })
 
 export const declineCancellation = command('declineCancellation', {
-  since: 23,
   callers: ['sellers'],
   callersWith: unlessOfHouse,
   route: 'order',

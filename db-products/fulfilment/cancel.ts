@@ -85,7 +85,7 @@ export const restoredOrdersSql =
 /** For the rows of a backup. From now on, only its seller can cancel an order that is open. */
 export async function restoreOrders(tables: TableSession): Promise<void> {
   const open = (await tables.select(restoredOrdersSql)).rows as SellerOrderRow[]
-  const isBehind = (await isGroupAt(13, tables)) || undefined
+  const isBehind = (await isGroupAt('0.3.0', tables)) || undefined
   for (const order of open) {
     const { sharing } = order
     // The owner of a copy knows what has become of it.

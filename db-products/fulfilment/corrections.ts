@@ -15,7 +15,7 @@ import {
 import { mailAbout } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { unitsIn, withParts } from '../orders/parts.ts'
-import { decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
+import { type SellerOrderRow } from '../orders/tables.ts'
 import { openOf } from '../orders/units.ts'
 import { estimateOrder } from '../orders/weights.ts'
 import { putOrder } from './changes.ts'
@@ -24,7 +24,6 @@ import { withReadiness } from './pickups.ts'
 const correction = sellersOrder.extend({ number: numberInOrder, ...tracking })
 
 const declared = {
-  since: decisionsSinceVersion,
   callers: ['sellers'],
   callersWith: unlessOfHouse,
   route: 'order',

@@ -10,8 +10,7 @@ import { settleOwed } from '../items/stock.ts'
 import { plus } from '../items/units.ts'
 import { withParts } from '../orders/parts.ts'
 import { orderAt } from '../orders/rows.ts'
-import { writeOffsSinceVersion } from '../orders/tables.ts'
-import { force, oneTillSinceVersion, serialNumber } from '../stores/access.ts'
+import { force, serialNumber } from '../stores/access.ts'
 import { jsonReply } from '../stores/messages.ts'
 import { takeBack, unassigned, unitsOf } from '../stores/orders.ts'
 import { updateStore } from '../stores/shelves.ts'
@@ -32,7 +31,6 @@ const ending = z.object({
 
 export const endingCalls = {
   endOrder: command('endOrder', {
-    since: 8,
     callers: ['sellers'],
     route: 'seller',
     refusals: ['ORDER_NOT_FOUND'],
@@ -43,7 +41,6 @@ export const endingCalls = {
 
   /** The refund of this order has ended. A repeat changes nothing. */
   closeStoreOrder: command('closeStoreOrder', {
-    since: 8,
     mustApply: true,
     callers: ['buyers'],
     route: 'chosen',
@@ -71,8 +68,9 @@ async function endOrder(
   }
   if (state === 'delivered') return await noteDelivery(order, tables, groupTimeMs)
   if (state === 'waiting') return await resume(order, tables, groupTimeMs)
-  const needsTill = order.state === 'accepted' && (await isGroupAt(oneTillSinceVersion, tables))
-  const isRestocked = restock !== false || !(await isGroupAt(writeOffsSinceVersion, tables))
+  // Before 0.6.0, a seller ends an order without asking its till, and its units go back on sale.
+  const needsTill = order.state === 'accepted' && (await isGroupAt('0.6.0', tables))
+  const isRestocked = restock !== false || !(await isGroupAt('0.6.0', tables))
   if (needsTill && !isForced) return await askTill(order, isRestocked, tables)
   const isUnplaced = !isRestocked && order.state === 'waiting'
   const message = isUnplaced ? await waitingProblem(order.lines, tables) : undefined

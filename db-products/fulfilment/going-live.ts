@@ -13,7 +13,7 @@ import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { counters, lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { command, query, rowsIn } from '../declare.ts'
 import type { UnsortedMoney__Output } from '../gen/index.ts'
-import { HAS_MODE, modesSinceVersion, noteLive, noteMode, testOrdersDue } from '../ledger/live.ts'
+import { HAS_MODE, noteLive, noteMode, testOrdersDue } from '../ledger/live.ts'
 import { changedReply } from '../ledger/payees.ts'
 import type { EntryRow } from '../ledger/tables.ts'
 import { closeBooks, decideEntry, judgeEntries, setAsideCounters } from '../ledger/test-money.ts'
@@ -143,7 +143,6 @@ const declared = { callers: onlyOperator, route: 'chosen' } as const
 export const goingLiveCalls = {
   goLive: command('goLive', {
     ...declared,
-    since: modesSinceVersion,
     shape: z.object({}),
     apply: goLive,
     reply: ({ isDone }) => ({ isDone }),
@@ -151,7 +150,6 @@ export const goingLiveCalls = {
 
   setModes: command('setModes', {
     ...declared,
-    since: modesSinceVersion,
     shape: newModes,
     apply: setModes,
     reply: changedReply,

@@ -1,7 +1,7 @@
 /** The command with which a seller ends a pickup for which nobody came. */
 import type { z } from 'zod'
 import { type Outcome, refuse } from '../../common/errors.ts'
-import { keptUntilMs, pickupsEndSinceVersion } from '../../common/orders/pickups.ts'
+import { keptUntilMs } from '../../common/orders/pickups.ts'
 import { minuteText } from '../../common/time.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
@@ -19,7 +19,6 @@ import { endUncollected, notCollected } from './uncollected.ts'
 
 export const noShowCalls = {
   endPickup: command('endPickup', {
-    since: pickupsEndSinceVersion,
     callers: ['sellers'],
     callersWith: unlessOfHouse,
     route: 'order',

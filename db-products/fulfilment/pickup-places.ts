@@ -1,5 +1,4 @@
 /** Brings a new name, address or hours of a place to its open orders, as group time moves. */
-import { pickupsEndSinceVersion } from '../../common/orders/pickups.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
@@ -30,7 +29,8 @@ export const placesSql = {
  * purchase, so it never changes. Returns `place` itself if it is up to date.
  */
 export async function placeToday(place: PickupPlace, tables: TableSession): Promise<PickupPlace> {
-  if (!(await isGroupAt(pickupsEndSinceVersion, tables))) return place
+  // Before 0.6.0, a pickup keeps the place that it had at its purchase.
+  if (!(await isGroupAt('0.6.0', tables))) return place
   const store = await tables.get(stores, { id: place.storeId })
   if (store === undefined) return place
   const { name, seller_id } = store

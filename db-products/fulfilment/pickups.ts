@@ -3,7 +3,6 @@ import type { MailCause } from '../../common/office/mail.ts'
 import {
   NOTICES_MAX,
   type PickupEvent,
-  pickupsEndSinceVersion,
   type PickupWait,
   stageMs,
 } from '../../common/orders/pickups.ts'
@@ -41,7 +40,7 @@ const inStage = (
 /** False before the upgrade, and for what is no open pickup. */
 async function canWait(order: SellerOrderRow, tables: TableSession): Promise<boolean> {
   if (order.pickup === null || order.state !== 'open' || order.is_restored) return false
-  return await isGroupAt(pickupsEndSinceVersion, tables)
+  return await isGroupAt('0.6.0', tables)
 }
 
 /** The wait begins when all units are at the place, and starts over if some go missing. */
@@ -65,7 +64,7 @@ export async function notePickupMoved(
   tables: TableSession,
   nowMs: number,
 ): Promise<void> {
-  if (order_id === null || !(await isGroupAt(pickupsEndSinceVersion, tables))) return
+  if (order_id === null || !(await isGroupAt('0.6.0', tables))) return
   const before = await orderAt(order_id, tables)
   if (!(await canWait(before, tables))) return
   const moved = needsSeller ? { ...before, ready_at_ms: null } : before

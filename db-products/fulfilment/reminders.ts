@@ -3,10 +3,9 @@
  * moves on the pickups that wait for their buyers.
  */
 import { patienceMs } from '../../common/orders/orders.ts'
-import { pickupsEndSinceVersion } from '../../common/orders/pickups.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
-import { dateSinceVersion, readDate } from '../../replication/state-machine/date.ts'
+import { readDate } from '../../replication/state-machine/date.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { bookChanges } from '../ledger/orders.ts'
 import { mailAbout } from '../orders/mails.ts'
@@ -14,7 +13,7 @@ import { stageOf } from '../orders/money/rules.ts'
 import { waitOf } from '../orders/pickup-wait.ts'
 import { Step } from '../step.ts'
 import { orderAt } from '../orders/rows.ts'
-import { decisionsSinceVersion, type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
+import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { withTimePassed } from './pickups.ts'
 
 const ROUND_MS = 3_600_000
@@ -41,7 +40,7 @@ export async function remindSellers(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<'more' | 'heavy' | 'done'> {
-  if (!(await isGroupAt(decisionsSinceVersion, tables))) return 'done'
+  if (!(await isGroupAt('0.4.0', tables))) return 'done'
   // A group takes a restore only while it has no counters.
   if ((await lastNumber('store_order', tables)) === 0) return 'done'
   if ((await lastNumber(names.next, tables)) > groupTimeMs) return 'done'
@@ -50,7 +49,8 @@ export async function remindSellers(
   const found = (await tables.select(waitingOrdersSql, [...after, beforeMs])).rows as Found[]
   const step = await Step.begin(tables)
   let reached = found[REMINDED_AT_ONCE - 1]
-  const doPickupsEnd = await isGroupAt(pickupsEndSinceVersion, tables)
+  // Before 0.6.0, a pickup waits for ever.
+  const doPickupsEnd = await isGroupAt('0.6.0', tables)
   for (const one of found.filter((one) => one.may_remind || (doPickupsEnd && one.may_move_on))) {
     await remind(await orderAt(one.id, step), groupTimeMs, tables)
     if (!step.isFull) continue
@@ -93,7 +93,7 @@ async function remind(order: SellerOrderRow, nowMs: number, tables: TableSession
  * late, so the next round waits for an hour. In the log of an older group, it begins at once.
  */
 export async function postponeReminders(tables: TableSession, byMs: number): Promise<void> {
-  if (!(await isGroupAt(dateSinceVersion, tables))) return await remindAnew(tables)
+  if (!(await isGroupAt('0.6.0', tables))) return await remindAnew(tables)
   // A group takes a restore only while it has no counters.
   if ((await lastNumber('store_order', tables)) === 0) return
   tables.put(counters, { name: names.next, value: (await readDate(tables)) + byMs + ROUND_MS })

@@ -6,7 +6,6 @@ import { storeLimits } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { stepsSinceVersion } from '../../replication/state-machine/steps.ts'
 import { warehouseOf } from '../items/stock.ts'
 import { itemAt, type ItemRow } from '../items/tables.ts'
 import { orderAt } from '../orders/rows.ts'
@@ -95,7 +94,7 @@ export async function withinLimit(
 ): Promise<readonly Part[]> {
   const open = parts.filter(({ to }) => to !== 'nobody')
   if (open.length <= 1 || order_id === null) return parts
-  if (!(await isGroupAt(stepsSinceVersion, tables))) return parts
+  if (!(await isGroupAt('0.4.0', tables))) return parts
   const splits = `splits of order ${order_id}`
   const room = storeLimits.parts - 1 - (await lastNumber(splits, tables))
   await nextNumber(splits, tables, Math.min(room, open.length - 1))

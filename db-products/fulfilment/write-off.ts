@@ -5,7 +5,6 @@ import { addToItem, warehouseOf } from '../items/stock.ts'
 import { itemAt, items, type Units } from '../items/tables.ts'
 import { atMost, minus, plus } from '../items/units.ts'
 import { looseOf, type Placed, unitsIn } from '../orders/parts.ts'
-import { writeOffsSinceVersion } from '../orders/tables.ts'
 import { putBackOnSale } from '../stores/orders.ts'
 import { NOTIFIED_AT_ONCE, shelvesOf, updateShelf } from '../stores/shelves.ts'
 import type { StoreOrderLine, StoreOrderRow } from '../stores/tables.ts'
@@ -29,7 +28,7 @@ export async function waitingProblem(
   for (const { serial, quantity } of waiting) {
     const item = await itemAt(serial, tables)
     if (warehouseOf(item) >= quantity) continue
-    if (!(await isGroupAt(writeOffsSinceVersion, tables))) {
+    if (!(await isGroupAt('0.6.0', tables))) {
       return `No store has taken ${item.name} yet. Restock it, and then correct the stock of the store that lacks it.`
     }
     shelfCount += Math.min(quantity, item.stores?.ids.length ?? 0)
@@ -46,7 +45,7 @@ export async function writeOff(
   { lines, state, store_id }: Pick<StoreOrderRow, 'lines' | 'state' | 'store_id'>,
   tables: TableSession,
 ): Promise<readonly Units[]> {
-  const isUnplaced = state === 'waiting' && (await isGroupAt(writeOffsSinceVersion, tables))
+  const isUnplaced = state === 'waiting' && (await isGroupAt('0.6.0', tables))
   const missing: Units[] = []
   for (const line of lines) {
     if (isUnplaced) missing.push(await writeOffUnplaced(line, tables))
@@ -61,7 +60,7 @@ export async function writeOff(
  * that count, or its undo would put them on sale.
  */
 export async function lowerOwed(missing: readonly Units[], tables: TableSession): Promise<void> {
-  if (missing.length === 0 || !(await isGroupAt(writeOffsSinceVersion, tables))) return
+  if (missing.length === 0 || !(await isGroupAt('0.6.0', tables))) return
   for (const { serial, quantity } of plus(missing)) {
     const item = await itemAt(serial, tables)
     const { counted } = item

@@ -7,7 +7,6 @@ import { type Since, withSince } from '../../platform/rpc/since.ts'
 import type { ValueOf } from '../../replication/replica/declarations.ts'
 import type { GroupClient } from '../../replication/replica/group-client.ts'
 import type { consortiumCalls } from '../calls.ts'
-import { debtSinceVersion } from '../consortium/debt.ts'
 import type { ConsortiumDefinition } from '../consortium/gen/index.ts'
 import type { Json } from '../consortium/messages.ts'
 import type { Roster, rosterCalls } from '../consortium/roster.ts'
@@ -16,7 +15,7 @@ export const consortiumProto = 'db-products/consortium/consortium.proto'
 
 /** Which requests wait for the group's upgrade. */
 const since: Since<ConsortiumDefinition> = {
-  PutPartner: ({ partner }) => (partner?.debtMax === undefined ? 0 : debtSinceVersion),
+  PutPartner: ({ partner }) => (partner?.debtMax === undefined ? 0 : 29),
 }
 
 export function consortiumDefinition(): ConsortiumDefinition {

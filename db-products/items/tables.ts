@@ -58,9 +58,6 @@ export type InStores = {
   readonly short: number
 }
 
-/** Before this version, an item does not remember what a count has changed. */
-export const countedSinceVersion = 24
-
 /** What the latest count of the warehouse has changed. Negative units were taken away. */
 export type Counted = {
   /** Units that it has left `owed` count as taken away. */

@@ -9,7 +9,7 @@ import { readDate } from '../../replication/state-machine/date.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { type PayeeRow, payees } from '../sellers/tables.ts'
 import { isLive } from './live.ts'
-import { balances, entries, type EntryRow, ledgerSinceVersion } from './tables.ts'
+import { balances, entries, type EntryRow } from './tables.ts'
 
 export const entryCounter = 'ledger_entry'
 
@@ -64,7 +64,8 @@ export async function showInLedger(
   tables: TableSession,
 ): Promise<void> {
   const worth = lines.reduce((sum, { price, quantity }) => sum + price * quantity, 0)
-  if (worth === 0 || !(await isGroupAt(ledgerSinceVersion, tables))) return
+  // Before 0.3.0, there is no ledger.
+  if (worth === 0 || !(await isGroupAt('0.3.0', tables))) return
   // No report of a till is refused, whatever its total.
   const change = { [shownAs[entry.kind]]: sign * Math.min(worth, AMOUNT_MAX) }
   await book({ ...entry, change, note: itemsNote(lines) }, tables)

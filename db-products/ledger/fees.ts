@@ -44,7 +44,6 @@ const missingSql = `
 export const feeCalls = {
   /** A repeat changes nothing, whatever its amount. */
   bookFee: command('bookFee', {
-    since: 29,
     mustApply: true,
     callers: ['buyers'],
     route: 'order',

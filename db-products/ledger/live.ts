@@ -7,9 +7,6 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import type { Rows } from '../declare.ts'
 
-/** Log entries from before this version record no mode. */
-export const modesSinceVersion = 25
-
 /** The time of the first live sale, or of going live if that was earlier. */
 export const liveSince = 'live since'
 /** 1 while a live group may have test orders that are not set aside. */

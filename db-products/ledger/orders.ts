@@ -14,7 +14,7 @@ import { itemAt } from '../items/tables.ts'
 import { asPaid } from '../orders/at-pickup.ts'
 import { amountsBy, byLine } from '../orders/money/amounts.ts'
 import { rulesOf } from '../orders/money/versions.ts'
-import { byLineSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
+import { type SellerOrderRow } from '../orders/tables.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import { book, findPayee, itemsNote, showInLedger } from './book.ts'
 import { creditTaxesOf040 } from './older-taxes.ts'
@@ -92,7 +92,7 @@ export async function bookChanges(
   const released =
     before.hold_ms === 0 ? shipments : Math.max(before.released, ended?.shipment ?? 0)
   const { heldOf } = await rulesOf(tables)
-  const taxesOf = (await isGroupAt(byLineSinceVersion, tables)) ? creditTaxes : creditTaxesOf040
+  const taxesOf = (await isGroupAt('0.5.0', tables)) ? creditTaxes : creditTaxesOf040
   const credited_amounts = order.rebates?.refunded.lines ?? null
   const moved = { ...before, shipments, released, held: heldOf(order), credited_amounts }
   const booked = worthOf(order, moved)

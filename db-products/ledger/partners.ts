@@ -26,7 +26,6 @@ const paymentsSql = `
 export const partnerPaymentCalls = {
   /** None is ever removed. The opposite amount corrects a mistake. */
   recordPartnerPayment: command('recordPartnerPayment', {
-    since: 14,
     mustApply: true,
     callers: onlyOperator,
     route: 'chosen',

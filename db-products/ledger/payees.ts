@@ -59,7 +59,6 @@ async function set(sellerId: number, fields: Partial<PayeeRow>, tables: TableSes
 export const payeeCalls = {
   /** The server has checked the password. Into the marketplace's own, sellers pay what they owe. */
   setBankAccount: command('setBankAccount', {
-    since: 14,
     callers: ['sellers'],
     callersWith: unlessOfHouse,
     route: 'seller',
@@ -70,7 +69,6 @@ export const payeeCalls = {
 
   /** It names the account that the operator has checked, because a thief may change it again. */
   releaseBankAccount: command('releaseBankAccount', {
-    since: 17,
     callers: onlyOperator,
     route: 'seller',
     refusals: ['PAYOUT_REFUSED'],
@@ -87,7 +85,6 @@ export const payeeCalls = {
   }),
 
   setLegalDetails: command('setLegalDetails', {
-    since: 14,
     callers: ['sellers'],
     callersWith: unlessOfHouse,
     route: 'seller',
@@ -103,7 +100,6 @@ export const payeeCalls = {
   }),
 
   setCommission: command('setCommission', {
-    since: 14,
     callers: onlyOperator,
     route: 'seller',
     shape: z.object({ sellerId: field.accountId, commissionPpm: rate.optional() }),
@@ -113,7 +109,6 @@ export const payeeCalls = {
   }),
 
   adjustBalance: command('adjustBalance', {
-    since: 14,
     callers: onlyOperator,
     route: 'seller',
     shape: z.object({
@@ -131,7 +126,6 @@ export const payeeCalls = {
 
   /** The seller has paid the marketplace, usually the commission of pickups. */
   recordSellerPayment: command('recordSellerPayment', {
-    since: 29,
     callers: onlyOperator,
     route: 'seller',
     refusals: ['PAYOUT_REFUSED'],
@@ -182,9 +176,6 @@ async function recordSellerPayment(
   return succeed({})
 }
 
-/** Before this version, payouts go to a changed account at once. */
-const waitsSinceVersion = 17
-
 /** Neither a first account waits, nor one that is only entered again. */
 async function setBankAccount(
   id: number,
@@ -196,7 +187,8 @@ async function setBankAccount(
   const { bank: before } = await findPayee(id, tables)
   const isChanged =
     before && (before.number !== entered.number || before.bankCode !== entered.bankCode)
-  const waits = isChanged && (await isGroupAt(waitsSinceVersion, tables))
+  // Before 0.4.0, payouts go to a changed account at once.
+  const waits = isChanged && (await isGroupAt('0.4.0', tables))
   const seller = { role: 'seller', id } as const
   const cause = { kind: 'bank', about: entered.number.slice(-4) } as const
   await writeMail(

@@ -83,7 +83,6 @@ const lostPayout = ofPayout.extend({ amount: integer(1, AMOUNT_MAX), reference: 
 
 export const payoutCalls = {
   advanceRun: command('advanceRun', {
-    since: 14,
     callers: onlyOperator,
     route: 'chosen',
     refusals: ['PAYOUTS_LOCKED', 'PAYOUT_REFUSED'],
@@ -93,7 +92,6 @@ export const payoutCalls = {
   }),
 
   markPayout: command('markPayout', {
-    since: 14,
     mustApply: true,
     callers: onlyOperator,
     route: 'seller',
@@ -105,7 +103,6 @@ export const payoutCalls = {
 
   /** Each group of the run is told before the file is read. So no cancellation slips between. */
   noteFetch: command('noteFetch', {
-    since: 17,
     callers: onlyOperator,
     route: 'chosen',
     refusals: ['PAYOUT_NOT_FOUND', 'PAYOUT_REFUSED'],
@@ -131,7 +128,6 @@ export const payoutCalls = {
   }),
 
   enterPayout: command('enterPayout', {
-    since: 14,
     mustApply: true,
     callers: onlyOperator,
     route: 'seller',
@@ -142,7 +138,6 @@ export const payoutCalls = {
   }),
 
   unlockPayouts: command('unlockPayouts', {
-    since: 14,
     callers: onlyOperator,
     route: 'chosen',
     shape: z.object({}),

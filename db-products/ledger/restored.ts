@@ -8,7 +8,6 @@ import type { Restored } from '../../replication/state-machine/application.ts'
 import { counters, lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { entryCounter } from './book.ts'
-import { ledgerSinceVersion } from './tables.ts'
 
 /** The second of the latest restore, or 0. A count would repeat if a backup is restored twice. */
 export const seriesCounter = 'series'
@@ -16,7 +15,7 @@ export const seriesCounter = 'series'
 export const lockCounter = 'payouts locked'
 
 export async function restoreLedger({ gap, atMs }: Restored, tables: TableSession): Promise<void> {
-  if (!(await isGroupAt(ledgerSinceVersion, tables))) return
+  if (!(await isGroupAt('0.3.0', tables))) return
   await nextNumber(entryCounter, tables, gap)
   const series = Math.max((await lastNumber(seriesCounter, tables)) + 1, Math.floor(atMs / 1_000))
   tables.put(counters, { name: seriesCounter, value: series })

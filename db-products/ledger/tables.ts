@@ -14,9 +14,6 @@ import type { Held } from '../orders/money/rules.ts'
 import type { LineAmount } from '../orders/tables.ts'
 import type { StoredAccount } from '../sellers/tables.ts'
 
-/** Log entries from before this version write none of these tables. */
-export const ledgerSinceVersion = 14
-
 /** Never deleted. Only `mode` changes, and `at_ms` if the date is set back. */
 export const entries = defineTable({
   name: 'state.ledger',

@@ -31,7 +31,7 @@ let item: ItemReference
 
 beforeEach(async () => {
   resetWith((sql) => (sql === itemsToMarkSql ? tables.all(items) : []))
-  tables.put(groupVersionTable, { one: true, version: 13 })
+  tables.put(groupVersionTable, { one: true, version: 14 })
   item = await putUp()
 })
 

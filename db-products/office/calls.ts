@@ -16,7 +16,6 @@ import { type ItemView, itemView } from '../items/outcomes.ts'
 import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
 import { type Hidden, items } from '../items/tables.ts'
 import { updatePayee } from '../ledger/book.ts'
-import { ledgerSinceVersion } from '../ledger/tables.ts'
 import { type StandingRow, standings } from '../sellers/tables.ts'
 import { copyChanged } from '../trades/offers.ts'
 
@@ -34,7 +33,6 @@ const hiding = z
 
 export const hidingCalls = {
   setItemHidden: command('setItemHidden', {
-    since: 13,
     // Only the operator.
     callers: [],
     route: 'item',
@@ -47,7 +45,6 @@ export const hidingCalls = {
 
   /** Several offices may tell the same seller's standing, in any order. */
   setSellerStanding: command('setSellerStanding', {
-    since: 13,
     // Only the operator.
     callers: [],
     route: 'seller',
@@ -69,7 +66,6 @@ export const hidingCalls = {
 
   /** It also drops the note of a holiday, and the reasons for which items were hidden. */
   closeSeller: command('closeSeller', {
-    since: 13,
     callers: ['sellers', 'buyers'],
     route: 'seller',
     shape: z.object({ sellerId: field.accountId }),
@@ -91,7 +87,8 @@ async function withhold(
   is_withheld: boolean,
   tables: TableSession,
 ): Promise<void> {
-  if (!(await isGroupAt(ledgerSinceVersion, tables))) return
+  // Before 0.3.0, there is no ledger.
+  if (!(await isGroupAt('0.3.0', tables))) return
   tables.put(standings, closed)
   await updatePayee(closed.seller_id, { is_withheld }, tables)
 }

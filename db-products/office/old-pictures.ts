@@ -3,7 +3,6 @@ import { itemId } from '../../common/ids.ts'
 import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import {
   checkPage,
-  checkSinceVersion,
   cleaned,
   endPicturePage,
   noteCleaned,
@@ -70,7 +69,6 @@ export const oldPictureCalls = {
   }),
 
   cleanPicture: command('cleanPicture', {
-    since: checkSinceVersion,
     callers: ['buyers'],
     route: 'chosen',
     shape: uncleanPicture

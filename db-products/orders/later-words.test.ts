@@ -4,7 +4,7 @@ import { laterTexts, laterWordsOf } from './later-words.ts'
 import { type SellerOrderRow, sellerOrders } from './tables.ts'
 
 /** The order after it is stored with these changes, in a group of this version. */
-async function stored(before: object, changes: object, version = 30) {
+async function stored(before: object, changes: object, version = 31) {
   const get = async (table: unknown) => (table === sellerOrders ? before : { version })
   const order = { ...before, ...changes } as SellerOrderRow
   return { ...order, later_words: await laterWordsOf(order, { get } as unknown as TableSession) }
@@ -16,7 +16,7 @@ const old = {
   returns: [{ answer: 'Dear Ada' }],
 }
 
-it('lists only what is written from version 30 on, wherever it moves [A19]', async () => {
+it('lists only what is written from 0.6.0 on, wherever it moves [A19]', async () => {
   const appeal = { returns: [{ answer: 'Dear Ada', appeal: 'It is broken' }] }
   expect((await stored(old, appeal, 24)).later_words).toBeNull()
   const appealed = await stored(old, appeal)

@@ -2,7 +2,6 @@
  * Notes which texts of an order were written since resets have stopped hiding them
  * (roles/server/accounts/hidden.ts). Only those are listed that have no time of their own.
  */
-import { codesSinceVersion } from '../../common/email-codes.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { type SellerOrderRow, sellerOrders } from './tables.ts'
@@ -46,7 +45,7 @@ export async function laterWordsOf(
   tables: TableSession,
 ): Promise<SellerOrderRow['later_words']> {
   const words = wordsOf(order)
-  if (words.length === 0 || !(await isGroupAt(codesSinceVersion, tables))) return null
+  if (words.length === 0 || !(await isGroupAt('0.6.0', tables))) return null
   const before = await tables.get(sellerOrders, { id: order.id })
   // By text and not by place, because the reason of a request moves into its cancellation.
   const earlier = (before ? wordsOf(before) : [])

@@ -22,7 +22,7 @@ async function orderInVersion(version: number): Promise<void> {
   await run({ type: 'confirm', purchaseId: 'p', makesOrders: true })
 }
 
-beforeEach(() => orderInVersion(13))
+beforeEach(() => orderInVersion(14))
 
 /** Takes the mails that are due out of the table. */
 function due(): object[] {
@@ -82,7 +82,7 @@ it('says nothing of a refund that a restored order only catches up with', async 
 })
 
 it('writes nothing until the group is upgraded', async () => {
-  await orderInVersion(12)
+  await orderInVersion(9)
   expect((await ship()).ok).toBe(true)
   expect(due()).toEqual([])
 })

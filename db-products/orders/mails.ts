@@ -11,12 +11,7 @@ import { writeMail } from '../../replication/mail/rows.ts'
 import { readDate } from '../../replication/state-machine/date.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { isUnpaid } from './at-pickup.ts'
-import {
-  decisionsSinceVersion,
-  endingsSinceVersion,
-  type Return,
-  type SellerOrderRow,
-} from './tables.ts'
+import { type Return, type SellerOrderRow } from './tables.ts'
 import { leftOf, postageOfClaim, stageOf } from './money/rules.ts'
 
 type Cause = Omit<MailCause, 'about'>
@@ -33,7 +28,8 @@ export async function mailChanges(
   tables: TableSession,
 ): Promise<void> {
   const causes: Record<'seller' | 'buyer', Cause[]> = { seller: [], buyer: [] }
-  const tellsAll = await isGroupAt(endingsSinceVersion, tables)
+  // Before 0.6.0, fewer mails tell how an order ends.
+  const tellsAll = await isGroupAt('0.6.0', tables)
   const amount = tellsAll ? soleRefund(before, after) : 0
   const refund = amount > 0 && { amount }
   for (let number = before.shipments.length + 1; number <= after.shipments.length; number += 1) {
@@ -57,7 +53,7 @@ export async function mailChanges(
     if (tellsAll && !added.isWithdrawal) causes.buyer.push(cause)
   }
   const changed = changedClaims(before, after)
-  if (changed.length > 0 && (await isGroupAt(decisionsSinceVersion, tables))) {
+  if (changed.length > 0 && (await isGroupAt('0.4.0', tables))) {
     for (const { one, number } of changed) {
       const by = one.byOperator && { by: 'operator' }
       const cause = { kind: 'claim', number, text: stageOf(one), ...by, ...refund } as const
@@ -122,7 +118,7 @@ export async function mailRefundByOperator(
   const hasAnswered = after.returns.some(
     ({ state }, place) => state !== before.returns[place]?.state,
   )
-  const isTold = (await isGroupAt(endingsSinceVersion, tables))
+  const isTold = (await isGroupAt('0.6.0', tables))
     ? isUnpaid(after) || soleRefund(before, after) > 0
     : isCancellation || hasAnswered
   const total = leftOf(before) - leftOf(after)
@@ -146,14 +142,14 @@ export async function mailFailure(order: SellerOrderRow, tables: TableSession): 
   )
   if (recent.length > FAILURES_MAILED_A_DAY) return
   const cause = { kind: 'unrefunded', text: String(amount) } as const
-  const tellsSeller = outcome === 'failed' && (await isGroupAt(endingsSinceVersion, tables))
+  const tellsSeller = outcome === 'failed' && (await isGroupAt('0.6.0', tables))
   await mailAbout(order, { buyer: cause, ...(tellsSeller && { seller: cause }) }, tables)
 }
 
 /** The operator has paid what had bounced. That is no new refund, whose mail would tell the buyer. */
 export async function mailBounceEnded(order: SellerOrderRow, tables: TableSession): Promise<void> {
   const { amount = 0, outcome = '' } = order.repayments?.at(-1) ?? {}
-  if (!(await isGroupAt(endingsSinceVersion, tables))) return
+  if (!(await isGroupAt('0.6.0', tables))) return
   await mailAbout(
     order,
     { buyer: { kind: 'unrefunded', text: String(amount), by: outcome } },

@@ -40,13 +40,7 @@ import {
 } from './money/rules.ts'
 import { withParts } from './parts.ts'
 import { waitMessage } from './pickup-wait.ts'
-import {
-  byLineSinceVersion,
-  claimsShownSinceVersion,
-  decisionsSinceVersion,
-  type Return,
-  type SellerOrderRow,
-} from './tables.ts'
+import { type Return, type SellerOrderRow } from './tables.ts'
 import { senderOfOrder, unitsMessage } from './units.ts'
 
 const shownColumns = [
@@ -103,8 +97,8 @@ export async function viewOf(
   tables: TableSession,
 ): Promise<Outcome<OrderView>> {
   const parts: ShownPart[] = []
-  // Before version 15, a result has the names of the lines again with each part.
-  const isBrief = await isGroupAt(15, tables)
+  // Before 0.4.0, a result has the names of the lines again with each part.
+  const isBrief = await isGroupAt('0.4.0', tables)
   for (const { id, state, store_id, lines: named } of (await withParts(order, tables)).parts) {
     const lines = isBrief ? plus(named) : named
     const store_name = store_id === null ? null : (await storeAt(store_id, tables)).name
@@ -113,14 +107,15 @@ export async function viewOf(
   const { mode, at_pickup } = order
   const set = { ...(mode && { mode }), ...(at_pickup && { at_pickup }) }
   const view = { ...columnsOf(order, shownColumns), parts, ...set }
-  if (!(await isGroupAt(decisionsSinceVersion, tables))) return succeed(view)
+  if (!(await isGroupAt('0.4.0', tables))) return succeed(view)
   const owing = withOwed(order)
   const decided = { ...view, ...columnsOf(owing, [...laterColumns, 'owed']) }
-  if (!(await isGroupAt(byLineSinceVersion, tables))) return succeed(decided)
+  if (!(await isGroupAt('0.5.0', tables))) return succeed(decided)
   const withdrawals = order.withdrawals && { withdrawals: order.withdrawals }
   const words = order.later_words && { later_words: order.later_words }
   const wait = order.pickup_wait && { pickup_wait: order.pickup_wait }
-  const isClaimed = await isGroupAt(claimsShownSinceVersion, tables)
+  // Before 0.6.0, a result does not mark the claim that asks for the postage.
+  const isClaimed = await isGroupAt('0.6.0', tables)
   return succeed({
     ...decided,
     ...(isClaimed && { returns: withPostageClaimed(order).returns }),

@@ -6,6 +6,7 @@ import { AppError } from '../../common/errors.ts'
 import { orderLimits, orderStates } from '../../common/orders/orders.ts'
 import { fittingSql, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
+import { versionOf } from '../../replication/state-machine/versions.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -20,7 +21,7 @@ import { IS_OPEN, type StoreOrderRow } from '../stores/tables.ts'
 import { isOwn, noOrder, ownOrder } from './access.ts'
 import { orderMessage, orderReply, type OrderView, withOwed } from './messages.ts'
 import { withPostageClaimed } from './money/claims.ts'
-import { endingsSinceVersion, IS_DISPUTED, type SellerOrderRow } from './tables.ts'
+import { IS_DISPUTED, type SellerOrderRow } from './tables.ts'
 
 export const listed = z.object({
   state: z.enum([...orderStates, '']),
@@ -128,7 +129,8 @@ export type Shown = SellerOrderRow &
 
 /** A claim shows the postage only once its group would refund that (money/versions.ts). */
 export function asDecided(order: Shown): OrderView {
-  const isClaimed = (order.group_version ?? 1) >= endingsSinceVersion
+  // Before 0.6.0, no claim asks for the postage.
+  const isClaimed = (order.group_version ?? 1) >= versionOf['0.6.0']
   return withOwed(isClaimed ? withPostageClaimed(order) : order)
 }
 

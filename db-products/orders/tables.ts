@@ -25,21 +25,6 @@ import type { Units } from '../items/tables.ts'
 import type { PickupPlace } from '../sellers/tables.ts'
 import { weights } from '../step.ts'
 
-/** Before this version, orders neither decide the refunds of sales, nor hold money for claims. */
-export const decisionsSinceVersion = 16
-
-/** Before this version, an amount is granted for a whole order, and any amount ends a claim. */
-export const byLineSinceVersion = 22
-
-/** Before this version, no claim asks for the postage, and fewer mails tell how an order ends. */
-export const endingsSinceVersion = 30
-
-/** Before this version, some units that lie in stores go back on sale although they are missing. */
-export const writeOffsSinceVersion = 31
-
-/** Before this version, the result of a command does not mark the claim that asks for the postage. */
-export const claimsShownSinceVersion = 31
-
 /** Minor units that belong to the line of this item. */
 export type LineAmount = { readonly serial: number; readonly amount: number }
 

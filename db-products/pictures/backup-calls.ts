@@ -15,13 +15,7 @@ import { counters } from '../../replication/state-machine/counters.ts'
 import { declarersWith } from '../declare.ts'
 import { pictureHash } from '../fields.ts'
 import { generationPattern, type ObjectName, theOne } from './generations.ts'
-import {
-  ageHistory,
-  historySinceVersion,
-  moveCounter,
-  UNSTAMPED,
-  uploadCounter,
-} from './history.ts'
+import { ageHistory, moveCounter, UNSTAMPED, uploadCounter } from './history.ts'
 import { sha256, type WithPictures } from './store.ts'
 import { pictureGeneration, pictureObjects } from './tables.ts'
 
@@ -68,7 +62,6 @@ export const pictureBackupCalls = {
 
   agePictureHistory: command('agePictureHistory', {
     ...common,
-    since: historySinceVersion,
     shape: z.object({ serial: integer(1, Number.MAX_SAFE_INTEGER), oldestSerial: count }),
     apply: ageHistory,
     reply: (aged) => aged,

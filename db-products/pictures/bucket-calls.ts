@@ -14,7 +14,6 @@ import { changeSome } from '../../replication/state-machine/steps.ts'
 import { declarersWith } from '../declare.ts'
 import { pictureHash } from '../fields.ts'
 import {
-  bucketSinceVersion as since,
   generationPattern,
   type ObjectName,
   openGeneration,
@@ -47,7 +46,6 @@ const { command, query } = declarersWith<WithPictures>()
 export const bucketCalls = {
   openPictureGeneration: command('openPictureGeneration', {
     ...common,
-    since,
     shape: z
       .object({ raises: z.boolean(), takesOver: z.boolean() })
       .transform((fields) => ({ ...fields, owner: newOwner() })),
@@ -65,7 +63,6 @@ export const bucketCalls = {
   /** Takes the bytes out of the rows. It skips what was moved or deleted since the copy. */
   movePictures: command('movePictures', {
     ...common,
-    since,
     shape: moving,
     prefetch({ pictures }, keys) {
       for (const { hash } of pictures) {
@@ -93,7 +90,6 @@ export const bucketCalls = {
   /** Forgets when objects were released. One that is still there then goes by its age. */
   forgetPictures: command('forgetPictures', {
     ...common,
-    since,
     shape: z.object({ unusedSinceMs: integer(0, Number.MAX_SAFE_INTEGER) }),
     async apply({ unusedSinceMs }, tables) {
       const change = { table: releasedObjects, where: 'released_at_ms <= $1' }

@@ -72,7 +72,6 @@ const { command, query } = declarersWith<WithPictures>()
 export const pictureCalls = {
   /** Replaces the first picture. */
   setPicture: command('setPicture', {
-    since: 6,
     callers: ['sellers', 'buyers'],
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'QUANTITY_LIMIT'],
@@ -91,7 +90,6 @@ export const pictureCalls = {
 
   /** Adds it after the others, unless it is one of them. */
   addPicture: command('addPicture', {
-    since: 10,
     callers: ['sellers', 'buyers'],
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'QUANTITY_LIMIT'],
@@ -116,7 +114,6 @@ export const pictureCalls = {
 
   /** Removes all of them. */
   removePicture: command('removePicture', {
-    since: 6,
     callers: ['sellers', 'buyers'],
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH'],
@@ -133,7 +130,6 @@ export const pictureCalls = {
 
   /** It needs no room: neither a ninth place, nor any of the seller's allowance. */
   replacePicture: command('replacePicture', {
-    since: 17,
     // Only the operator.
     callers: [],
     route: 'item',

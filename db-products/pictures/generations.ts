@@ -11,8 +11,6 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { readDate } from '../../replication/state-machine/date.ts'
 import { type GenerationRow, pictureGeneration, pictureObjects, releasedObjects } from './tables.ts'
 
-export const bucketSinceVersion = 18
-
 export type ObjectName = { readonly hash: string; readonly generation: string }
 
 /** `groupName`: such as `products2`. */

@@ -13,8 +13,6 @@ import { changeSome } from '../../replication/state-machine/steps.ts'
 import type { ObjectName } from './generations.ts'
 import { pictureHistory } from './tables.ts'
 
-export const historySinceVersion = 26
-
 /** It is 0 until the history begins. */
 export const uploadCounter = 'picture_upload'
 export const moveCounter = 'picture_move'

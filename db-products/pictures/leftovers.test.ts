@@ -33,7 +33,7 @@ async function removeManyAt(version: number): Promise<void> {
 }
 
 it('a batch deletes 100 pictures, and time the others, unless an item has taken one', async () => {
-  await removeManyAt(18)
+  await removeManyAt(20)
   expect(tables.all(pictures)).toHaveLength(220)
   const taker = { sellerId: seller, picturesMaxBytes: 0 }
   await exchangePictures({ released: [], taken: ['39h'] }, taker, tables)
@@ -45,7 +45,7 @@ it('a batch deletes 100 pictures, and time the others, unless an item has taken 
 })
 
 it('it deletes all at once until the group is upgraded', async () => {
-  await removeManyAt(17)
+  await removeManyAt(14)
   expect([tables.all(pictures), tables.all(pictureUses)]).toEqual([[], []])
   expect(tables.all(counters).map(({ name }) => name)).not.toContain('leftover_pictures')
 })

@@ -9,13 +9,12 @@ import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { leftoverPictures, pictureUses } from './tables.ts'
 import { endUse, type LastUses } from './uses.ts'
 
-const leftoversSinceVersion = 18
 const PICTURES_IN_STEP = 100
 const counter = 'leftover_pictures'
 
 /** Undefined for an old log entry. A command that succeeds must call `endLastUses`. */
 export async function collectLastUses(tables: TableSession): Promise<LastUses | undefined> {
-  return (await isGroupAt(leftoversSinceVersion, tables)) ? [] : undefined
+  return (await isGroupAt('0.4.0', tables)) ? [] : undefined
 }
 
 /** Takes the first step, and stores the others. */

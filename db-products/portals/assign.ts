@@ -33,7 +33,6 @@ type Assigned = { readonly hasClient: boolean; readonly orders: number; readonly
 export const assignCalls = {
   /** Moves the client and some of its orders. Repeat it until `isDone`. */
   assignClient: command('assignClient', {
-    since: 30,
     // Only the operator.
     callers: [],
     refusals: ['ID_TAKEN'],

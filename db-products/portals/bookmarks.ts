@@ -23,7 +23,6 @@ const bookmarkName = label.refine((name) => Buffer.byteLength(name) <= NAME_MAX_
 export const bookmarkCalls = {
   /** Stores the cursor, and takes or renews the claim. STALE_CLAIM while another holder has one. */
   putBookmark: command('putBookmark', {
-    since: 5,
     callers: ['partners'],
     refusals: ['STALE_CLAIM'],
     shape: z.object({

@@ -14,7 +14,6 @@ import { clients } from './tables.ts'
 
 export const clientCalls = {
   putClient: command('putClient', {
-    since: 5,
     callers: ['partners'],
     refusals: ['ID_TAKEN', 'CLIENT_NOT_FOUND'],
     shape: putFields.extend({ business }),
@@ -33,7 +32,6 @@ export const clientCalls = {
 
   /** Its orders stay, and can still be delivered or cancelled. */
   deleteClient: command('deleteClient', {
-    since: 5,
     callers: ['partners'],
     refusals: ['CLIENT_NOT_FOUND'],
     shape: z.object({ id: chosenId, business }),

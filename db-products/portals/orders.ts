@@ -77,7 +77,6 @@ const refusalsOfOrders = [
 export const orderCalls = {
   /** It finds no item of another group, so such a line can only stay or shrink. */
   putOrder: command('putOrder', {
-    since: 5,
     callers: ['partners'],
     refusals: refusalsOfOrders,
     shape: givenOrder,
@@ -98,7 +97,6 @@ export const orderCalls = {
 
   /** Says which units other groups must hold. Called again with their answer, it decides. */
   putOrderInSteps: command('putOrderInSteps', {
-    since: 12,
     callers: ['partners'],
     refusals: refusalsOfOrders,
     shape: givenStep,
@@ -110,7 +108,6 @@ export const orderCalls = {
 
   /** Cancels it: its units are for sale again. */
   deleteOrder: command('deleteOrder', {
-    since: 5,
     callers: ['partners'],
     refusals: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     shape: z.object({ id: field.chosenId, business: field.business }),

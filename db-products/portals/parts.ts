@@ -28,7 +28,6 @@ type HeldPart = { readonly isStale: boolean; readonly lines: ReservationLine[] }
 
 export const partCalls = {
   holdPart: command('holdPart', {
-    since: 12,
     mustApply: true,
     callers: ['partners'],
     refusals: ['ITEM_NOT_FOUND', 'OUT_OF_STOCK', 'ILLEGAL_TRANSITION'],

@@ -40,7 +40,6 @@ const givenProduct = putFields
 
 export const productCalls = {
   putProduct: command('putProduct', {
-    since: 5,
     callers: ['partners'],
     refusals: ['ID_TAKEN', 'ITEM_NOT_FOUND', 'QUANTITY_LIMIT'],
     shape: givenProduct,
@@ -50,7 +49,6 @@ export const productCalls = {
 
   /** Its id is free again. */
   deleteProduct: command('deleteProduct', {
-    since: 5,
     callers: ['partners'],
     refusals: ['ITEM_NOT_FOUND'],
     shape: z.object({ id: ownProductId }),

@@ -52,7 +52,6 @@ export const revisionCalls = {
    * gives an attempt up or takes over, and gets the next revision.
    */
   endRevision: command('endRevision', {
-    since: 12,
     mustApply: true,
     callers: ['partners'],
     shape: z.object({ purchaseId: reservationOfOrder, revision: positive, isHeard: z.boolean() }),
@@ -72,7 +71,6 @@ export const revisionCalls = {
 
   /** After a restore, the groups must hear again how the order stands. */
   beginRevision: command('beginRevision', {
-    since: 12,
     // Only the operator.
     callers: [],
     shape: z.object({

@@ -16,7 +16,6 @@ import { putOrder } from '../fulfilment/changes.ts'
 import { findDecidersOrder } from '../orders/access.ts'
 import { mailBounceEnded, mailFailure } from '../orders/mails.ts'
 import { withRepayment } from '../orders/money/due.ts'
-import { byLineSinceVersion } from '../orders/tables.ts'
 import { serialNumber } from '../stores/access.ts'
 
 const bounce = z.object({
@@ -30,7 +29,6 @@ const bounce = z.object({
 export const bounceCalls = {
   /** Each bounce is noted once, and so is its end. A late call cannot open one that has ended. */
   noteBounce: command('noteBounce', {
-    since: byLineSinceVersion,
     mustApply: true,
     callers: ['buyers'],
     callersWith: ({ outcome }) => (outcome === 'bounced' ? undefined : onlyOperator),

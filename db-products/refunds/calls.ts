@@ -39,7 +39,7 @@ import {
 } from '../orders/money/rules.ts'
 import { rulesOf } from '../orders/money/versions.ts'
 import { type Placed, withParts } from '../orders/parts.ts'
-import { decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
+import { type SellerOrderRow } from '../orders/tables.ts'
 import { keptOf, openOf } from '../orders/units.ts'
 import { estimateOrder } from '../orders/weights.ts'
 import { force } from '../stores/access.ts'
@@ -101,7 +101,6 @@ const ofDebt = decidersOrder
   })
 
 const declared = {
-  since: decisionsSinceVersion,
   callers: ['sellers'],
   callersWith: unlessByOperator,
   route: 'order',

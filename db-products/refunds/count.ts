@@ -55,7 +55,6 @@ export const countingCalls = {
   /** Idempotent by refund id. NOT_REFUNDABLE if these units were not sold. */
   countRefund: command('countRefund', {
     ...declared,
-    since: 7,
     refusals: ['NOT_REFUNDABLE'],
     shape: refund.transform((fields): Refund => ({ ...fields, tellsPartners: true })),
     prefetch: ({ refundId }, keys) => keys.add(refunds, { refund_id: refundId }),
@@ -66,7 +65,6 @@ export const countingCalls = {
   /** This refund has ended. If it was counted, or closed before, nothing changes. */
   closeOrderRefund: command('closeOrderRefund', {
     ...declared,
-    since: 12,
     shape: ended,
     apply: closeRefund,
     reply: () => ({}),

@@ -29,12 +29,7 @@ import {
 import { type Rules, rulesOf } from '../orders/money/versions.ts'
 import { withParts } from '../orders/parts.ts'
 import { withCancellation } from '../orders/rows.ts'
-import {
-  type LineAmount,
-  type Remark,
-  type SellerOrderRow,
-  writeOffsSinceVersion,
-} from '../orders/tables.ts'
+import { type LineAmount, type Remark, type SellerOrderRow } from '../orders/tables.ts'
 import { counting, keptOf, openOf } from '../orders/units.ts'
 import { restock, saleAt } from '../sales/restock.ts'
 import { reasons } from '../stores/messages.ts'
@@ -85,7 +80,8 @@ export async function fateOf(
   tables: TableSession,
 ): Promise<Fate> {
   if (restock) return 'restock'
-  const isOld = from === undefined && !(await isGroupAt(writeOffsSinceVersion, tables))
+  // Before 0.6.0, units that lie in stores go back on sale although they are missing.
+  const isOld = from === undefined && !(await isGroupAt('0.6.0', tables))
   return isOld ? 'restock in stores' : 'write off'
 }
 

@@ -25,7 +25,7 @@ import { chargeForSeller, holdsFor, settling } from '../orders/money/bank.ts'
 import { openGuessOf } from '../orders/money/due.ts'
 import { debtIn, leftOf, takenByBank, totalOf } from '../orders/money/rules.ts'
 import { rulesOf } from '../orders/money/versions.ts'
-import { decisionsSinceVersion, type SellerOrderRow } from '../orders/tables.ts'
+import { type SellerOrderRow } from '../orders/tables.ts'
 import { serialNumber } from '../stores/access.ts'
 import { withDebtDue } from './decide.ts'
 
@@ -43,7 +43,6 @@ const seen = z.object({
 const decision = z.object({ orderId: serialNumber, borneBy: z.enum(disputeBearers) })
 
 const declared = {
-  since: decisionsSinceVersion,
   route: 'order',
   refusals: ['ORDER_NOT_FOUND', 'NOT_REFUNDABLE'],
 } as const

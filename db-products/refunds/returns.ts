@@ -30,7 +30,7 @@ import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import type { Claim } from '../orders/money/claims.ts'
 import { stageOf, unclaimed } from '../orders/money/rules.ts'
 import { rulesOf } from '../orders/money/versions.ts'
-import { decisionsSinceVersion, type Return, type SellerOrderRow } from '../orders/tables.ts'
+import { type Return, type SellerOrderRow } from '../orders/tables.ts'
 import { moneyProblem, putBack } from './decide.ts'
 
 const request = buyersOrder.extend({ lines: wantedLines, reason: field.text(orderLimits.reason) })
@@ -67,7 +67,6 @@ const declared = { route: 'order', refusals } as const
 export const returnCalls = {
   requestReturn: command('requestReturn', {
     ...declared,
-    since: 12,
     callers: ['buyers'],
     shape: request,
     apply: requestReturn,
@@ -77,7 +76,6 @@ export const returnCalls = {
   /** A part of answerReturn. Stored logs have it, and servers of 0.5.0 still send it. */
   decideReturn: command('decideReturn', {
     ...declared,
-    since: 12,
     callers: ['sellers'],
     callersWith: unlessOfHouse,
     shape: decision,
@@ -91,7 +89,6 @@ export const returnCalls = {
 
   answerReturn: command('answerReturn', {
     ...declared,
-    since: decisionsSinceVersion,
     callers: ['sellers'],
     callersWith: unlessByOperator,
     shape: answer,
@@ -101,7 +98,6 @@ export const returnCalls = {
 
   changeReturn: command('changeReturn', {
     ...declared,
-    since: decisionsSinceVersion,
     callers: ['buyers'],
     shape: change,
     apply: changeReturn,

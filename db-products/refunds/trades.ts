@@ -23,7 +23,6 @@ import { type TradeLine, type TradeParcel, type TradeRow, trades } from '../trad
 import { buyingKey, deliveredOf, postageOwed, putTrade, tradeAt } from '../trades/trades.ts'
 
 const REFUND_PREFIX = 'trade-'
-const catchesUpSinceVersion = 27
 
 const repaidOf = ({ cancelled, repaid = 0 }: TradeLine): number => Math.max(cancelled, repaid)
 const serialOf = ({ copyId = '' }: TradeLine): number => parseItemId(copyId)?.serial ?? 0
@@ -146,7 +145,7 @@ export async function refundInTrade(
  */
 export async function catchUpTrade(copy: SellerOrderRow, tables: TableSession): Promise<void> {
   const { origin, purchase_id: purchaseId } = copy
-  if (!origin || !(await isGroupAt(catchesUpSinceVersion, tables))) return
+  if (!origin || !(await isGroupAt('0.6.0', tables))) return
   const trade = await tables.get(trades, buyingKey(origin.partner, purchaseId))
   if (trade === undefined) return
   const due = copy.refunds.flatMap(({ lines }) => lines)

@@ -27,7 +27,6 @@ import { addReturn, isSellerGone, sellerIsGone } from './returns.ts'
 const statement = buyersOrder.extend({ lines: wantedLines })
 
 export const withdrawFromOrder = command('withdrawFromOrder', {
-  since: 29,
   callers: ['buyers'],
   route: 'order',
   refusals: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE', 'QUANTITY_LIMIT'],

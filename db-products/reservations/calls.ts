@@ -90,7 +90,6 @@ const purchase = ({ currency }: Context) =>
 const byPurchaseId = z.object({ purchaseId: field.purchaseId })
 
 const reserving = command('reserve', {
-  since: 1,
   callers: ['sellers', 'buyers'],
   route: 'chosen',
   refusals: [
@@ -133,7 +132,6 @@ export const reservationCalls = {
   reserve: reserving,
 
   confirm: command('confirm', {
-    since: 1,
     mustApply: true,
     callers: ['sellers', 'buyers'],
     route: 'chosen',
@@ -161,7 +159,6 @@ export const reservationCalls = {
   }),
 
   bookSale: command('bookSale', {
-    since: 11,
     mustApply: true,
     // Only the operator.
     callers: [],
@@ -173,7 +170,6 @@ export const reservationCalls = {
   }),
 
   release: command('release', {
-    since: 1,
     mustApply: true,
     callers: ['sellers', 'buyers'],
     route: 'chosen',

@@ -5,7 +5,6 @@ import { unitsIn } from '../../common/money.ts'
 import { ceilingFor, postageIn, senderOf, takesPayment } from '../../common/orders/shipping.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import type { Context, Rows } from '../declare.ts'
-import { decisionsSinceVersion } from '../orders/tables.ts'
 import { shipping } from '../sellers/tables.ts'
 import { type Goods, type Quote, quote, type WantedDelivery } from '../shipping/quote.ts'
 import type { ReservedDelivery } from './tables.ts'
@@ -67,7 +66,7 @@ async function reservedTerms(
   quotes: readonly Quote[],
   rows: Rows,
 ): Promise<ReservedDelivery['sellers']> {
-  const keepsRates = await isGroupAt(decisionsSinceVersion, rows)
+  const keepsRates = await isGroupAt('0.4.0', rows)
   return quotes.map(({ sellerId, postage, rate, pickup }) => ({
     sellerId,
     postage,
@@ -87,16 +86,13 @@ export function withDeliveryRule({ isPublic }: Context) {
   })
 }
 
-/** Before this version, replicas ignore the rule. */
-const ruleSinceVersion = 29
-
 /** UNDELIVERABLE if a seller would charge for shipping these goods somewhere, or ships nowhere. */
 export async function reserveNoDelivery(
   all: readonly Goods[],
   { checksNoDelivery }: DeliveryRule,
   rows: Rows,
 ): Promise<Outcome<null>> {
-  if (!checksNoDelivery || !(await isGroupAt(ruleSinceVersion, rows))) return succeed(null)
+  if (!checksNoDelivery || !(await isGroupAt('0.6.0', rows))) return succeed(null)
   // Only a partner knows the terms for its items.
   const own = all.filter(({ item }) => item.origin === null)
   for (const [seller_id, goods] of groupBy(own, ({ item }) => item.seller_id)) {

@@ -32,7 +32,6 @@ type Credited = { isNew: boolean; commission: number; taken: Units[] }
 
 export const lostCreditCalls = {
   creditLostPayment: command('creditLostPayment', {
-    since: 26,
     mustApply: true,
     callers: onlyOperator,
     route: 'seller',

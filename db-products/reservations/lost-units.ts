@@ -49,7 +49,6 @@ export const counterOf = (purchaseId: string, { serial }: Pick<ItemRow, 'serial'
 
 export const lostUnitsCalls = {
   countLostUnits: command('countLostUnits', {
-    since: 26,
     mustApply: true,
     callers: onlyOperator,
     route: 'chosen',

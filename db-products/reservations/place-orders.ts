@@ -14,7 +14,7 @@ import { placeParts } from '../fulfilment/parts.ts'
 import { placeToday } from '../fulfilment/pickup-places.ts'
 import { itemAt } from '../items/tables.ts'
 import { findPayee } from '../ledger/book.ts'
-import { modesSinceVersion, noteMode } from '../ledger/live.ts'
+import { noteMode } from '../ledger/live.ts'
 import { openBooks } from '../ledger/orders.ts'
 import { mailNewOrder } from '../orders/mails.ts'
 import type { AtPickup, OrderLine, ReplicaSync, SellerOrderRow } from '../orders/tables.ts'
@@ -39,7 +39,8 @@ export async function placeOrders(
   groupTimeMs: number,
 ): Promise<void> {
   const { delivery, changed_at_ms: heldAtMs } = reservation
-  const mode = told && (await isGroupAt(modesSinceVersion, tables)) ? told : null
+  // Before 0.6.0, an order does not record whether its money is real.
+  const mode = told && (await isGroupAt('0.6.0', tables)) ? told : null
   await noteMode({ mode, placed_at_ms: groupTimeMs }, tables)
   for (const [seller_id, sales] of groupBy(sold, (sale) => sale.seller_id)) {
     const lines: OrderLine[] = []

@@ -55,7 +55,7 @@ async function openMarket(): Promise<void> {
             .sort((a, b) => a.serial - b.serial)
             .slice(0, MARKED_AT_ONCE),
   }))
-  tables.put(groupVersionTable, { one: true, version: 19 })
+  tables.put(groupVersionTable, { one: true, version: 20 })
   for (let sellerId = 1; sellerId <= LAST; sellerId += 1) await putUp(sellerId)
 }
 

@@ -9,7 +9,6 @@ import { putSetupRule } from './review.ts'
 
 export const setupCalls = {
   setSetupRule: command('setSetupRule', {
-    since: 19,
     callers: onlyOperator,
     route: 'chosen',
     shape: z.object({ isRequired: z.boolean() }),

@@ -115,7 +115,7 @@ const free = { ...zone, first: 0, further: 0 }
 const inTown = { country: 'US', postcodes: ['80302'], first: 1, further: 0 }
 
 /** As the replica of such a marketplace orders it. Resolves with the refusal's words, if any. */
-async function withoutDelivery(isPublic: boolean, version = 29): Promise<string | undefined> {
+async function withoutDelivery(isPublic: boolean, version = 31): Promise<string | undefined> {
   tables.put(groupVersionTable, { one: true, version })
   const lines = [
     { itemId: `3-${item.serial}`, quantity: 3, ceiling: { amount: 9_999, currency: 'USD' } },
@@ -141,7 +141,7 @@ it.each([
 })
 
 it.each([
-  ['a demo', false, 29],
+  ['a demo', false, 31],
   ['a group that is not upgraded', true, 24],
 ])('%s sells without a delivery, whatever shipping costs [J5]', async (_, isPublic, version) => {
   await setTerms()

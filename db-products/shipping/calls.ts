@@ -103,7 +103,6 @@ type Terms = {
 }
 
 const settingTerms = command('setShipping', {
-  since: 12,
   callers: ['sellers'],
   route: 'seller',
   refusals: ['STORE_NOT_FOUND', 'QUANTITY_LIMIT'],

@@ -33,7 +33,6 @@ export const sellerCalls = {
 
   /** Its result is stored, so it has no copy of the note. */
   setHoliday: command('setHoliday', {
-    since: 19,
     callers: ['sellers'],
     route: 'seller',
     shape: z.object({

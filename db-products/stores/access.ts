@@ -6,9 +6,6 @@ import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
 import type { StoreRow } from './tables.ts'
 
-/** Before this version, any number of tills can use a key, and nobody but a buyer asks a till. */
-export const oneTillSinceVersion = 29
-
 export const serialNumber = integer(1, Number.MAX_SAFE_INTEGER)
 export const keyHash = z.string().regex(/^[0-9a-f]{64}$/, { error: 'must be a SHA-256 in hex' })
 

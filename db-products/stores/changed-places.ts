@@ -1,5 +1,4 @@
 /** Notes whose places of pickup have changed. fulfilment/pickup-places.ts tells their orders. */
-import { pickupsEndSinceVersion } from '../../common/orders/pickups.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
@@ -12,7 +11,7 @@ export const placeCounters = { seller: 'changed places of ', turn: 'changed plac
 
 /** After a new name, address or hours. All open orders of the seller are looked at again. */
 export async function notePlacesChanged(sellerId: number, tables: TableSession): Promise<void> {
-  if (!(await isGroupAt(pickupsEndSinceVersion, tables))) return
+  if (!(await isGroupAt('0.6.0', tables))) return
   tables.put(counters, { name: `${placeCounters.seller}${sellerId}`, value: 0 })
   const turn = { name: placeCounters.turn }
   if (!(await tables.get(counters, turn))) tables.put(counters, { ...turn, value: 0 })

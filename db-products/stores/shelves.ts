@@ -3,7 +3,6 @@ import { assert } from '../../common/assert.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { stepsSinceVersion } from '../../replication/state-machine/steps.ts'
 import { addToItem, settleOwed } from '../items/stock.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { type ShelfKey, type ShelfRow, shelves, type StoreRow, stores } from './tables.ts'
@@ -73,7 +72,7 @@ export const notifyCounters = { notified: 'shelves told', item: 'untold item ' }
 /** For a change of the item that tills show, such as its price. It may wait for unsynced.ts. */
 export async function notifyTills(item: ItemRow, tables: TableSession): Promise<void> {
   const count = item.stores?.ids.length ?? 0
-  const mayWait = count > FEW_STORES && (await isGroupAt(stepsSinceVersion, tables))
+  const mayWait = count > FEW_STORES && (await isGroupAt('0.4.0', tables))
   if (mayWait && (await nextNumber(notifyCounters.notified, tables, count)) > NOTIFIED_AT_ONCE) {
     tables.put(counters, { name: `${notifyCounters.item}${item.serial}`, value: item.serial })
   } else await touchShelves(item, tables)

@@ -35,7 +35,6 @@ type Stock = z.output<typeof stock>
 
 export const storeCalls = {
   openStore: command('openStore', {
-    since: 8,
     callers: ['sellers'],
     route: 'seller',
     refusals: ['QUANTITY_LIMIT'],
@@ -45,7 +44,6 @@ export const storeCalls = {
   }),
 
   changeStore: command('changeStore', {
-    since: 8,
     callers: ['sellers'],
     route: 'seller',
     refusals: ['STORE_NOT_FOUND'],
@@ -68,7 +66,6 @@ export const storeCalls = {
   }),
 
   setStock: command('setStock', {
-    since: 8,
     callers: ['sellers'],
     route: 'seller',
     refusals: ['STORE_NOT_FOUND', 'ITEM_NOT_FOUND', 'TOO_FEW_UNITS', 'QUANTITY_LIMIT'],

@@ -7,7 +7,6 @@ import { isTestMoney } from '../../common/ledger/modes.ts'
 import { shareOf, WHOLE_PPM } from '../../common/ledger/rates.ts'
 import { sumOf } from '../../common/ledger/shares.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { itemAt } from '../items/tables.ts'
 import { book, findPayee } from '../ledger/book.ts'
 import { isLive } from '../ledger/live.ts'
@@ -68,9 +67,6 @@ export async function receiptFor(
   return [...lines, { ...first, name, quantity: 1, price: left, isUnbooked: true }]
 }
 
-/** Log entries from before this version take no commission at a counter. */
-const commissionSinceVersion = 30
-
 type Receipt = {
   readonly store_id: number
   readonly lines: readonly ReceiptLine[]
@@ -87,7 +83,7 @@ export async function takeCommission(
   { store_id, lines, usualPpm }: Receipt,
   tables: TableSession,
 ): Promise<void> {
-  if (lines.length === 0 || !(await isGroupAt(commissionSinceVersion, tables))) return
+  if (lines.length === 0) return
   if (isTestMoney(order?.mode) && (await isLive(tables))) return
   const { seller_id } = await storeAt(store_id, tables)
   const ppm =

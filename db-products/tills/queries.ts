@@ -10,8 +10,9 @@ import {
 import { extent, theOne } from '../../replication/feed/feed.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { groupVersionTable } from '../../replication/state-machine/state-tables.ts'
+import { versionOf } from '../../replication/state-machine/versions.ts'
 import { query } from '../declare.ts'
-import { oneTillSinceVersion, storeOfTill, tillsStore } from '../stores/access.ts'
+import { storeOfTill, tillsStore } from '../stores/access.ts'
 import { timeOf } from '../stores/messages.ts'
 import { type StoreOrderRow, type StoreRow, stores } from '../stores/tables.ts'
 import {
@@ -86,7 +87,7 @@ async function findTill(source: ReadSource, till: z.output<typeof tillsStore>): 
 async function awaitsTill({ till_id }: StoreRow, source: ReadSource): Promise<boolean> {
   if (till_id) return false
   const [group] = await findRows(source, groupVersionTable, [{ one: true }])
-  return (group?.version ?? 1) >= oneTillSinceVersion
+  return (group?.version ?? 1) >= versionOf['0.6.0']
 }
 
 type UpdateRow = StoreRow & {

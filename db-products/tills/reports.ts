@@ -22,7 +22,7 @@ import { findItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
 import { showInLedger } from '../ledger/book.ts'
 import { Step } from '../step.ts'
-import { oneTillSinceVersion, serialNumber, storeOfTill, tillsStore } from '../stores/access.ts'
+import { serialNumber, storeOfTill, tillsStore } from '../stores/access.ts'
 import { jsonReply } from '../stores/messages.ts'
 import { ordersSql, selectOrders, split, unitsOf, withdraw } from '../stores/orders.ts'
 import { giveBack, isOnline, storeAt, updateStore } from '../stores/shelves.ts'
@@ -88,7 +88,6 @@ const reportsWithRate = ({ terms }: GroupContext) =>
 export const reportCalls = {
   /** Without reports, it only says that the till is there. */
   takeReports: command('takeReports', {
-    since: 8,
     mustApply: true,
     callers: ['sellers', 'buyers'],
     route: 'store',
@@ -137,7 +136,8 @@ async function takeReports(
   const found = storeOfTill(await tables.get(stores, { id }), command)
   if (!found.ok) return found
   const store = found.value
-  const isNamed = tillId && (await isGroupAt(oneTillSinceVersion, tables))
+  // Before 0.6.0, any number of tills can use one key.
+  const isNamed = tillId && (await isGroupAt('0.6.0', tables))
   tables.put(stores, { ...store, heard_at_ms: groupTimeMs, ...(isNamed && { till_id: tillId }) })
   await tables.prefetch(
     reports,
@@ -306,7 +306,7 @@ async function answer(report: Report, context: Context): Promise<void> {
 async function handOver(report: Report, named: Lines, context: Context): Promise<Lines> {
   const { store_id, tables, usualPpm } = context
   const { paid, order: part } = report
-  const hasCash = paid && part && (await isGroupAt(oneTillSinceVersion, tables))
+  const hasCash = paid && part && (await isGroupAt('0.6.0', tables))
   const cash = hasCash && (await cashOf({ paid, partId: part.id, store_id }, tables))
   const loose = await deliverPart(
     report,

@@ -28,7 +28,6 @@ const ballot = z
 
 export const voteCalls = {
   vote: command('vote', {
-    since: 1,
     callers: ['sellers', 'buyers'],
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'NOT_PURCHASED', 'ALREADY_VOTED'],

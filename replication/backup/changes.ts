@@ -5,8 +5,9 @@ import { unary } from '../../platform/rpc/unary.ts'
 import { parseRequest, resultOf } from '../replica/requests.ts'
 import type { ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from '../state-machine/application.ts'
-import { type CutRow, cutsSinceVersion, type Head, headSchema } from '../state-machine/cut.ts'
+import { type CutRow, type Head, headSchema } from '../state-machine/cut.ts'
 import { type CutBody, cutCommand } from '../state-machine/group-commands.ts'
+import { versionOf } from '../state-machine/versions.ts'
 import type { BackupHandlers } from './gen/index.ts'
 import type { Pending, Tail } from './tail.ts'
 
@@ -33,7 +34,7 @@ type Handlers = Pick<BackupHandlers, 'DescribeChanges' | 'TakeCut' | 'ReadTail'>
 export function changesHandlers(options: ChangesOptions): Handlers {
   const { log, tail, part, groupVersion, requestLog } = options
   const requireVersion = (): void => {
-    if (groupVersion() < cutsSinceVersion) throw awaitsUpgrade()
+    if (groupVersion() < versionOf['0.6.0']) throw awaitsUpgrade()
   }
   return {
     DescribeChanges: unary(

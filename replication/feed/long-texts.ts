@@ -7,8 +7,7 @@ import { findRows, type ReadSource } from '../../platform/postgres/tables/commit
 import type { AnyRow } from '../../platform/postgres/tables/table-sql.ts'
 import { type ChangeRow, changes, type Kind } from './feed.ts'
 
-/** Both are part of the rules of the group. The length is in UTF-16 units. */
-export const referencesSinceVersion = 15
+/** Part of the rules of the group. In UTF-16 units. */
 const longFromLength = 500
 
 /** What readers see of a row. With a long text, `json` has null in its place. */

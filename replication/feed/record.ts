@@ -8,13 +8,7 @@ import { type AnyRow, keyText } from '../../platform/postgres/tables/table-sql.t
 import type { Table, TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../state-machine/state-tables.ts'
 import { type ChangeRow, changes, extent, type Feed, type Kind, theOne } from './feed.ts'
-import {
-  dataWithReferences,
-  referencesSinceVersion,
-  type Shown,
-  shownOf,
-  wholeData,
-} from './long-texts.ts'
+import { dataWithReferences, type Shown, shownOf, wholeData } from './long-texts.ts'
 
 /** A row that a command has used. `before` is undefined also if the command has not read it. */
 type Used = { readonly kind: Kind; readonly before: AnyRow | undefined; after: AnyRow | undefined }
@@ -88,8 +82,7 @@ export class Recorder implements TableSession {
     if (before === undefined) return
     let { last, characters } = before
     const shown = made.map((change) => change.shown)
-    const mayRefer =
-      shown.some(({ long }) => long) && (await isGroupAt(referencesSinceVersion, this.#tables))
+    const mayRefer = shown.some(({ long }) => long) && (await isGroupAt('0.4.0', this.#tables))
     const texts = mayRefer ? dataWithReferences(shown, last + 1) : shown.map(wholeData)
     for (const [place, { kind, op, key, owner }] of made.entries()) {
       const data = texts[place] as string

@@ -38,7 +38,6 @@ export const listMails: QueryDeclaration<z.output<typeof mailPage>, MailList, Co
 }
 
 export const settleMails: CommandDeclaration<Settlement, object, object, Context> = {
-  since: 13,
   callers: ['buyers'],
   shape: settlement,
   prefetch({ ended, postponed }, keys) {

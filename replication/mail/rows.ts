@@ -42,11 +42,6 @@ export type MailRow = RowOf<typeof mails>
 
 export type Addressee = { readonly role: AccountRole; readonly id: number }
 
-/** Log entries from before this version write no mails. */
-const mailsSinceVersion = 13
-/** Those from before this one write no notices, and nothing to an unconfirmed address. */
-export const noticesSinceVersion = 17
-
 /** Does nothing for an old log entry, which must give the rows that it gave the other replicas. */
 export async function writeMail(
   to: Addressee,
@@ -54,7 +49,8 @@ export async function writeMail(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
-  if (!(await isGroupAt(mailsSinceVersion, tables))) return
+  // Before 0.3.0, commands write no mails.
+  if (!(await isGroupAt('0.3.0', tables))) return
   tables.put(mails, {
     id: await nextNumber('mail', tables),
     role: to.role,
@@ -77,7 +73,8 @@ export async function noticeToFormerAddresses(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
-  if (!(await isGroupAt(noticesSinceVersion, tables))) return
+  // Before 0.4.0, they write no notices.
+  if (!(await isGroupAt('0.4.0', tables))) return
   for (const number of formerAddressNumbers) {
     await writeMail(to, { kind: 'notice', about, number }, tables, groupTimeMs)
   }
@@ -85,7 +82,7 @@ export async function noticeToFormerAddresses(
 
 /** After a restore. They may have been sent since the backup. */
 export async function restoreMails(gap: number, tables: TableSession): Promise<void> {
-  if (!(await isGroupAt(mailsSinceVersion, tables))) return
+  if (!(await isGroupAt('0.3.0', tables))) return
   await nextNumber('mail', tables, gap)
   await tables.execute('DELETE FROM state.mails', [], [mails])
 }

@@ -5,14 +5,7 @@ import { type Outcome, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { CommandDeclaration, QueryDeclaration } from '../replica/declarations.ts'
 import { integer } from '../replica/requests.ts'
-import {
-  bindingSinceVersion,
-  bindings,
-  committedBinding,
-  type ProgressCounters,
-  readBinding,
-  theOne,
-} from './tables.ts'
+import { bindings, committedBinding, type ProgressCounters, readBinding, theOne } from './tables.ts'
 
 const PARTS_MAX = 16
 
@@ -49,7 +42,6 @@ export function bind(
   names: ProgressCounters,
 ): CommandDeclaration<Bind, Binding, BindingMessage, unknown> {
   return {
-    since: bindingSinceVersion,
     // A part that does not exist, or a progress that is too high, closes the marketplace.
     callers: ['sellers', 'buyers'],
     callersWith({ settles, reached }) {

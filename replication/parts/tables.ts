@@ -12,8 +12,7 @@ import {
 import type { Restored } from '../state-machine/application.ts'
 import { counters } from '../state-machine/counters.ts'
 import { groupVersionTable } from '../state-machine/state-tables.ts'
-
-export const bindingSinceVersion = 25
+import { versionOf } from '../state-machine/versions.ts'
 
 export const bindingSchemaSql = `
   CREATE TABLE IF NOT EXISTS state.binding (
@@ -60,7 +59,7 @@ type Stored = {
 
 function bindingOf({ row, sum, groupVersion }: Stored): Binding {
   if (row === undefined) {
-    return { ...unbound, progress: sum, awaitsUpgrade: groupVersion === bindingSinceVersion - 1 }
+    return { ...unbound, progress: sum, awaitsUpgrade: groupVersion === versionOf['0.5.0'] }
   }
   const { marketplace, former, is_restored: isRestored, reached, by_time } = row
   return { marketplace, former, isRestored, progress: sum - by_time, reached, awaitsUpgrade: false }

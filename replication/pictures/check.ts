@@ -18,8 +18,6 @@ import type { CommandDeclaration } from '../replica/declarations.ts'
 import { integer } from '../replica/requests.ts'
 import { counters, lastNumber } from '../state-machine/counters.ts'
 
-export const checkSinceVersion = 31
-
 /** The item or seller after which the next page begins, or DONE. */
 const placeCounter = 'pictures checked'
 const DONE = -1
@@ -131,7 +129,6 @@ type Noted = { readonly isNoted: boolean }
 
 /** Ends a page. It is not noted if another server was faster. */
 export const endPicturePage: CommandDeclaration<z.output<typeof step>, Noted, Noted, unknown> = {
-  since: checkSinceVersion,
   callers: ['buyers'],
   shape: step,
   async apply({ after, next, hasMissing }, tables, atMs) {

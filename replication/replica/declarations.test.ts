@@ -5,16 +5,27 @@ import { z } from 'zod'
 import { refuse, succeed } from '../../common/errors.ts'
 import { roles } from '../../platform/secrets/cluster-secret.ts'
 import { MemoryTables } from '../state-machine/memory-tables.fixture.ts'
-import { inGroupVersion, oldestRolling, stateVersion } from '../state-machine/versions.ts'
+import {
+  inGroupVersion,
+  oldestRolling,
+  type Release,
+  versionOf,
+} from '../state-machine/versions.ts'
 import { withDeclaredRefusals } from './declarations.fixture.ts'
-import { type AnyCommand, type AnyQuery, type Calls, dispatchTo, shapeOf } from './declarations.ts'
+import {
+  type AnyCommand,
+  type AnyQuery,
+  type Calls,
+  dispatchTo,
+  shapeOf,
+  upgradeGate,
+} from './declarations.ts'
 import { serviceOf } from './handlers.ts'
 
 type Numbered = { readonly type: string; readonly n: number }
 
 const declared = (type: string, more: Partial<AnyCommand> = {}): AnyCommand => ({
   type,
-  since: 1,
   callers: ['sellers'],
   shape: z.object({ n: z.number() }),
   apply: async ({ n }: Numbered, _tables, groupTimeMs) => succeed([type, n, groupTimeMs]),
@@ -63,18 +74,17 @@ it('in tests, a command may refuse only with the codes that it has declared', as
 })
 
 describe('the upgrade gate', () => {
-  const { gate } = dispatchTo({
-    old: declared('old', { since: 1 }),
-    latest: declared('latest', { since: stateVersion }),
-  })
+  const [coming, next] = Object.entries(versionOf).at(-1) as [Release, number]
+  const commands = [declared('old'), declared('latest', { since: coming })]
+  const translations = upgradeGate(commands, next)
   const request = { requestId: 'r', fingerprint: '', retention: 'day', submittedAtMs: 1 } as const
   const submit = (type: string, version: number) =>
-    inGroupVersion({ request, body: { type } }, version, { translations: gate }).body
+    inGroupVersion({ request, body: { type } }, version, { translations }).body
 
   it('lets a command pass once the group has its version', () => {
     expect(submit('old', oldestRolling)).toEqual({ type: 'old' })
-    expect(() => submit('latest', stateVersion - 1)).toThrow('all replicas run the new version')
-    expect(submit('latest', stateVersion)).toEqual({ type: 'latest' })
+    expect(() => submit('latest', oldestRolling)).toThrow('all replicas run the new version')
+    expect(submit('latest', next)).toEqual({ type: 'latest' })
   })
 
   it('lets none pass while the group is older than the latest release', () => {
@@ -82,8 +92,7 @@ describe('the upgrade gate', () => {
   })
 
   it('refuses a version that this program does not have, because nothing would stop it', () => {
-    const early = declared('early', { since: stateVersion + 1 })
-    expect(() => dispatchTo({ early })).toThrow('stateVersion is raised')
+    expect(() => upgradeGate(commands, oldestRolling)).toThrow('stateVersion is raised')
   })
 })
 

@@ -12,7 +12,7 @@ import type { ReadSource } from '../../platform/postgres/tables/committed-rows.t
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { AppliedResult, RequestContext, Translation } from '../state-machine/application.ts'
 import { RowKeys } from '../state-machine/prefetch.ts'
-import { oldestRolling, stateVersion } from '../state-machine/versions.ts'
+import { oldestRolling, type Release, stateVersion, versionOf } from '../state-machine/versions.ts'
 import type { Estimate } from './costly-writes.ts'
 
 /**
@@ -46,8 +46,11 @@ export type Submission<Fields> = {
 
 /** A write. Its type and fields are ordered, stored as JSON, and applied by every replica. */
 export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, Context> & {
-  /** The first data version that has it. A group refuses it until all replicas run that version. */
-  readonly since: number
+  /**
+   * For a command that the latest release lacks: the coming release. A group refuses the command
+   * until all its replicas run that one.
+   */
+  readonly since?: Release
   /**
    * For a command that is the operator's if it has certain fields: those of `callers` that may give
    * it with these. Undefined: all.
@@ -198,7 +201,6 @@ export function dispatchTo<Command extends { readonly type: string }>(
   for (const call of services.flatMap((calls) => Object.values(calls))) {
     if (!('type' in call)) continue
     assert((byType.get(call.type) ?? call) === call, `one command has the type ${call.type}`)
-    assert(call.since <= stateVersion, `stateVersion is raised to ${call.since} for ${call.type}`)
     byType.set(call.type, call)
   }
   const declared = ({ type }: Command): AnyCommand => {
@@ -206,7 +208,6 @@ export function dispatchTo<Command extends { readonly type: string }>(
     assert(found !== undefined, `a known type of command: ${type}`)
     return found
   }
-  const versions = new Set([...byType.values()].map(({ since }) => since))
   // TypeScript cannot see that a command belongs to the declaration of its type.
   return {
     apply: (command, tables, nowMs) => declared(command).apply(command as never, tables, nowMs),
@@ -224,16 +225,22 @@ export function dispatchTo<Command extends { readonly type: string }>(
       return !(typeof mustApply === 'function' ? mustApply(command as never) : mustApply)
     },
     refusableTypes: [...byType.values()].flatMap((one) => (one.mustApply === true ? [] : one.type)),
-    gate: [
-      // A group from before the latest release would apply new commands under its old rules.
-      { from: oldestRolling, back: () => undefined },
-      ...[...versions]
-        .filter((from) => from > oldestRolling)
-        .map((from) => ({
-          from,
-          back: (command: Command) =>
-            byType.get(command.type)?.since === from ? undefined : command,
-        })),
-    ],
+    gate: upgradeGate([...byType.values()], stateVersion),
   }
+}
+
+/** `programVersion`: the data version of this program. */
+export function upgradeGate<Command extends { readonly type: string }>(
+  commands: readonly AnyCommand[],
+  programVersion: number,
+): Translation<Command>[] {
+  // A group from before the latest release would apply new commands under its old rules.
+  const gate: Translation<Command>[] = [{ from: oldestRolling, back: () => undefined }]
+  for (const { type, since } of commands) {
+    if (since === undefined) continue
+    const from = versionOf[since]
+    assert(from <= programVersion, `stateVersion is raised for ${type}`)
+    gate.push({ from, back: (command) => (command.type === type ? undefined : command) })
+  }
+  return gate
 }

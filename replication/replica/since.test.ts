@@ -60,7 +60,6 @@ async function startReplica({
     Say: query({ ...common, answer: async (fields) => run(fields) }),
     Stop: command('stop', {
       ...common,
-      since: 1,
       apply: async () => succeed({}),
       reply: () => ({}),
     }),

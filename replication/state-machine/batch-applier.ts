@@ -15,8 +15,8 @@ import {
   type Position,
 } from '../replicated-log.ts'
 import type { AppliedResult, Application, Command, RequestContext } from './application.ts'
-import { type CutRow, cutsSinceVersion, noCut, noteCut } from './cut.ts'
-import { dateOf, dateSinceVersion, withDate } from './date.ts'
+import { type CutRow, noCut, noteCut } from './cut.ts'
+import { dateOf, withDate } from './date.ts'
 import {
   type ClockBody,
   type GroupBody,
@@ -45,7 +45,7 @@ import {
   resultsTable,
 } from './state-tables.ts'
 import { applyVerdict, noteRefused } from './verdicts.ts'
-import { type GroupVersions, stateVersion } from './versions.ts'
+import { versionOf, type GroupVersions, stateVersion } from './versions.ts'
 
 /** What a batch starts from. Replaced as a whole when its transaction has committed. */
 export type Applied = {
@@ -71,9 +71,6 @@ const forgetEveryMs = 10_000
 /** At each step of group time. After a long outage, the results of a whole day have expired. */
 const forgottenMax = 20_000
 const expiryRunsMax = 5
-/** Log entries from before this version write no feed. */
-const feedSinceVersion = 5
-const idempotentSinceVersion = 18
 
 export class BatchApplier<Body extends { readonly type: string }> {
   /** As of the command under way. */
@@ -120,7 +117,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
   }
 
   async #cut(index: LogIndex, command: Command<Body | GroupBody>): Promise<CutRow> {
-    if (this.applied.versions.group < cutsSinceVersion) return noCut
+    if (this.applied.versions.group < versionOf['0.6.0']) return noCut
     const head = isCutCommand(command) ? command.body.head : undefined
     return await noteCut({ index, number: command.request.cut ?? 0, head }, this.#session)
   }
@@ -195,7 +192,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
     if (outcome.ok) session.keepCommand()
     else await session.undoCommand()
     if (outcome.ok) await tables.record(time.unixMs)
-    const needsNoResult = request.isIdempotent && versions.group >= idempotentSinceVersion
+    const needsNoResult = request.isIdempotent && versions.group >= versionOf['0.4.0']
     if (outcome.ok && needsNoResult) return { outcome, replayed: false }
     return await this.#store(request, outcome)
   }
@@ -230,7 +227,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
       const present = [...this.applied.readings].filter(([id]) => members?.includes(id) ?? true)
       const reading = withCorrections({ unixMs, aheadMs }, correctedMs, time)
       await this.#moveGroupTime(new Map(present).set(member, reading), members?.length)
-      if (this.#application.feed && group >= feedSinceVersion)
+      if (this.#application.feed && group >= versionOf['0.2.0'])
         await beginFeed(this.#session, unixMs)
     }
     const groupTimeMs = this.applied.time.unixMs
@@ -249,7 +246,8 @@ export class BatchApplier<Body extends { readonly type: string }> {
   async #moveGroupTime(latest: Readings, memberCount: number | undefined): Promise<void> {
     const before = this.applied
     const { readings, correctionMs, ...next } = nextGroupTime(before.time, latest, memberCount)
-    const hasDate = before.versions.group >= dateSinceVersion && next.time.unixMs > 0
+    // Before 0.6.0, the date of a group is its group time.
+    const hasDate = before.versions.group >= versionOf['0.6.0'] && next.time.unixMs > 0
     const time = hasDate ? withDate(before.time, next.time, readings) : next.time
     const backMs = time.dateBehindMs - before.time.dateBehindMs
     this.applied = { ...before, time, readings }
@@ -281,7 +279,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
   async #groupTimeMoved(before: GroupTime): Promise<void> {
     const { time, forgottenMs, versions } = this.applied
     if (mayForget(time) && time.unixMs >= forgottenMs + forgetEveryMs) {
-      const limit = versions.group >= 15 ? forgottenMax : null
+      const limit = versions.group >= versionOf['0.4.0'] ? forgottenMax : null
       const values = [forgetTimeMs(time), limit]
       const { rows } = await this.#session.execute(deleteExpiredResultsSql, values, [resultsTable])
       if (rows[0]?.count !== limit) this.applied = { ...this.applied, forgottenMs: time.unixMs }
@@ -299,11 +297,11 @@ export class BatchApplier<Body extends { readonly type: string }> {
 
   /**
    * The clocks of all members come together, and most of them move the time by a few milliseconds.
-   * Up to version 3, the application looked for expired rows after each of them, once.
+   * In a log of 0.1.0, the application looked for expired rows after each of them, once.
    */
   async #expire(before: GroupTime): Promise<void> {
     const { time, versions } = this.applied
-    const isOldGroup = versions.group < 4
+    const isOldGroup = versions.group < versionOf['0.2.0']
     const isNewSecond = Math.floor(time.unixMs / 1_000) !== Math.floor(before.unixMs / 1_000)
     if (!isNewSecond && !isOldGroup) return
     const { feed } = this.#application

@@ -11,8 +11,6 @@ import {
   type TableSession,
 } from '../../platform/postgres/tables/tables.ts'
 
-export const cutsSinceVersion = 26
-
 const count = z.int().min(0)
 
 /** The end of what the store has. */

@@ -8,9 +8,6 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { correctionMinMs, type GroupTime, lowerMedian, type Readings } from './group-time.ts'
 import { groupDateTable, groupTimeTable } from './state-tables.ts'
 
-/** Until a group has this version, its date is group time. */
-export const dateSinceVersion = 25
-
 /** Readings differ by a few seconds after a restart, and setting the date back reads all orders. */
 const setBackMinMs = 10_000
 /** What a clock without NTP may have gained by the time that somebody sets it. */

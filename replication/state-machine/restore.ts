@@ -14,7 +14,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { isBug } from '../../platform/postgres/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { restartFeed } from '../feed/record.ts'
-import { bindingSinceVersion, bindings, markRestored } from '../parts/tables.ts'
+import { bindings, markRestored } from '../parts/tables.ts'
 import type { Application, Command, Restored } from './application.ts'
 import { gapSchema } from './gap.ts'
 import { migrationsAfter, upgradeSql } from './migrations.ts'
@@ -147,7 +147,7 @@ export async function applyRestore(
     await restartFeed(session, body.gap)
     return succeed({})
   }
-  const hasBindings = await isGroupAt(bindingSinceVersion, session)
+  const hasBindings = await isGroupAt('0.6.0', session)
   // Servers may have bound the empty group, and a backup without a binding would leave that.
   if (hasBindings) await session.execute(`DELETE FROM ${bindings.name}`, [], [bindings])
   const outcome = await fillEmpty(body, session, application)

@@ -14,6 +14,7 @@ import type { Outcome } from '../../common/errors.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'
 import type { Migration } from './application.ts'
 import { cutSchemaSql } from './cut.ts'
+import { type Release, versionOf } from './versions.ts'
 
 // Results are never updated, so their table reserves no space for that. The small tables do.
 export const stateSchemaSql = `
@@ -122,12 +123,16 @@ export const groupVersionTable = defineTable({
   columns: { one: 'boolean', version: 'integer' },
 })
 
-/** For an older command that is to do more: only once all replicas would do the same. */
+/**
+ * Whether the group had been upgraded to `release` at this place in its log. A command that gets a
+ * new rule asks this, so that an entry from before the upgrade writes the rows that it wrote then.
+ */
 export async function isGroupAt(
-  version: number,
+  release: Release,
   tables: Pick<TableSession, 'get'>,
 ): Promise<boolean> {
-  return ((await tables.get(groupVersionTable, { one: true }))?.version ?? 1) >= version
+  const version = (await tables.get(groupVersionTable, { one: true }))?.version ?? 1
+  return version >= versionOf[release]
 }
 
 /** Deletes the $2 oldest results that have expired at $1. NULL: all of them. */

@@ -2,9 +2,6 @@
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from './state-tables.ts'
 
-/** A log entry from before this version does all in one command. */
-export const stepsSinceVersion = 15
-
 export const CHANGED_AT_ONCE = 100
 
 export type BulkChange = {
@@ -21,7 +18,8 @@ export async function changeSome(
   values: readonly unknown[],
   tables: TableSession,
 ): Promise<{ readonly changed: number; readonly isDone: boolean }> {
-  const limit = (await isGroupAt(stepsSinceVersion, tables)) ? CHANGED_AT_ONCE : null
+  // Before 0.4.0, one command does all the work.
+  const limit = (await isGroupAt('0.4.0', tables)) ? CHANGED_AT_ONCE : null
   const key = table.key.join(', ')
   // Materialized, or else the planner could walk the primary key through all rows of the table.
   const sql = `

@@ -9,7 +9,6 @@ import type { Outcome } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type ChangeRow, changes, extent, theOne } from '../feed/feed.ts'
 import { isGroupAt, type ResultRow, resultsTable } from './state-tables.ts'
-import { stepsSinceVersion } from './steps.ts'
 
 /** Both functions must be deterministic, and leave alone what is not meant. */
 export type Traces = {
@@ -69,7 +68,7 @@ export async function rewriteTraces(
   tables: TableSession,
 ): Promise<string> {
   if (cursor.startsWith('c')) return await rewriteChanges(Number(cursor.slice(1)), traces, tables)
-  const isLimited = await isGroupAt(stepsSinceVersion, tables)
+  const isLimited = await isGroupAt('0.4.0', tables)
   const maxBytes = isLimited ? RESULTS_MAX_BYTES : Number.MAX_SAFE_INTEGER
   const { rows } = await tables.select(resultsSql, [cursor.slice(1), traces.resultsWith, maxBytes])
   const looked = rows as (Pick<ResultRow, 'request_id'> & { matches: boolean; is_full: boolean })[]

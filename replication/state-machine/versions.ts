@@ -23,11 +23,29 @@ export const stateVersion = 31
  */
 export const stateShape = 'e20bb8d32ac4990c'
 
-/** The versions that releases have had, oldest first. */
-export const releasedVersions = [1, 9, 14, 20, 24] as const
+/** The data version of each release, oldest first. */
+const released = {
+  '0.1.0': 1,
+  '0.2.0': 9,
+  '0.3.0': 14,
+  '0.4.0': 20,
+  '0.5.0': 24,
+  '0.6.0': 31,
+} as const
+
+export const releasedVersions: readonly number[] = Object.values(released)
 
 /** Only the replicas of the latest release work in one group with those of this program. */
 export const oldestRolling: number = Math.max(...releasedVersions)
+
+/**
+ * The version from which a group follows the rules of each release. A group goes straight from the
+ * version of one program to that of the next, so released data has none of the numbers in between.
+ * The rules of the coming release begin as soon as `stateVersion` is raised.
+ */
+export const versionOf = { ...released, '0.7.0': oldestRolling + 1 } as const
+
+export type Release = keyof typeof versionOf
 
 export type GroupVersions = {
   /** The version in which the group writes commands. */
@@ -59,9 +77,9 @@ export function inGroupVersion<Body extends { readonly type: string }>(
   group: number,
   { translations }: Pick<Application<Body>, 'translations'>,
 ): Command<Body> {
-  if (group >= stateVersion) return command
-  const body = translations
-    .filter(({ from }) => from > group)
+  const steps = translations.filter(({ from }) => from > group)
+  if (steps.length === 0) return command
+  const body = steps
     .toSorted((a, b) => b.from - a.from)
     .reduce<Body | undefined>((newer, step) => newer && step.back(newer), command.body)
   if (body !== undefined) return { ...command, body }

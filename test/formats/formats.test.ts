@@ -5,6 +5,8 @@ import { expect, it } from 'vitest'
 import { assetPath } from '../../platform/assets.ts'
 import { isRestorable } from '../../replication/state-machine/restore.ts'
 import {
+  oldestRolling,
+  versionOf,
   releasedVersions,
   stateShape,
   stateVersion,
@@ -98,17 +100,11 @@ it('the tests of upgrades know every release, and only releases have stored data
   }
 })
 
-/** How many commands each data version has added, from version 1 on. */
-const added = [20, 3, 0, 1, 7, 3, 6, 6, 7, 3, 2, 23, 33, 12, 0, 9, 8, 3, 4, 3, 0, 1, 3, 0]
+/** How many commands the latest release knows, in both groups together. */
+const releasedCommands = 181
 
-it('nothing new claims a data version that a release has had', () => {
-  const latest = releases().findLast(({ commit }) => commit !== 'unreleased')
-  expect(added.length, 'Extend `added` for the release').toBeGreaterThanOrEqual(
-    Number(latest?.databases),
-  )
-  const versions = commands.map(({ since }) => since)
-  const found = added.map((_, place) => versions.filter((since) => since === place + 1).length)
-  expect(found, 'Older replicas would stop at it. Its `since` is the new stateVersion').toEqual(
-    added,
-  )
+it('every command that the latest release lacks says so', () => {
+  const known = commands.filter(({ since }) => !since || versionOf[since] <= oldestRolling)
+  const advice = 'Older replicas would stop at a new command. Its `since` is the coming release'
+  expect(known.length, advice).toBe(releasedCommands)
 })

@@ -16,7 +16,6 @@ import { mailChanges } from '../../orders/mails.ts'
 import { holdsFor } from '../../orders/money/bank.ts'
 import { orderAt, ordersOfPurchase, withRequest } from '../../orders/rows.ts'
 import {
-  endingsSinceVersion,
   type OrderLine,
   type ReplicaSync,
   type Return,
@@ -42,7 +41,6 @@ const updateOfTrade = ofTrade.extend({
 
 export const copyCalls = {
   takeNews: command('takeNews', {
-    since: 12,
     mustApply: true,
     callers: ['buyers'],
     route: 'chosen',
@@ -63,7 +61,8 @@ async function takeNews(
   const found = (await ordersOfPurchase(purchaseId, tables))
     .filter(isCopy)
     .find(({ sharing }) => sharing.partner === partner && sharing.sellerId === sellerId)
-  const tellsAll = await isGroupAt(endingsSinceVersion, tables)
+  // Before 0.6.0, fewer mails tell how an order ends.
+  const tellsAll = await isGroupAt('0.6.0', tables)
   if (found === undefined || update === null) {
     const ended = found && (await putOrder(givenUp(found), tables))
     if (found && ended && tellsAll) await mailChanges(found, ended, tables)

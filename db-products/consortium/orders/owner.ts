@@ -30,7 +30,6 @@ export const ERASED_AT_ONCE = 100
 
 export const sharedOrderCalls = {
   takeWishes: command('takeWishes', {
-    since: 12,
     callers: ['buyers'],
     route: 'chosen',
     refusals: ['ILLEGAL_TRANSITION'],
@@ -41,7 +40,6 @@ export const sharedOrderCalls = {
   }),
 
   noteReceipt: command('noteReceipt', {
-    since: 12,
     callers: ['buyers'],
     route: 'chosen',
     shape: received,
@@ -51,7 +49,6 @@ export const sharedOrderCalls = {
 
   /** The customers group has erased their addresses. Those that it leaves out are listed again. */
   noteErasure: command('noteErasure', {
-    since: 12,
     callers: ['buyers'],
     route: 'chosen',
     shape: z.object({ orderIds: z.array(serialNumber).max(ERASED_AT_ONCE) }),

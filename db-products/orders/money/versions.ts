@@ -5,12 +5,7 @@
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
 import type { Units } from '../../items/tables.ts'
-import {
-  byLineSinceVersion,
-  decisionsSinceVersion,
-  endingsSinceVersion,
-  type SellerOrderRow,
-} from '../tables.ts'
+import { type SellerOrderRow } from '../tables.ts'
 import { type News, withNews } from './bank.ts'
 import { answerClaim, changeClaim, withNewClaim, withPostageClaimed } from './claims.ts'
 import { withDue, withRefund, withRepayment } from './due.ts'
@@ -40,8 +35,10 @@ const of040: Rules = { ...current, ...differentIn040 }
 const of030: Rules = { ...current, ...differentIn030 }
 
 export async function rulesOf(tables: Pick<TableSession, 'get'>): Promise<Rules> {
-  if (await isGroupAt(byLineSinceVersion, tables)) return current
-  return (await isGroupAt(decisionsSinceVersion, tables)) ? of040 : of030
+  // Before 0.5.0, an amount is granted for a whole order, and any amount ends a claim.
+  if (await isGroupAt('0.5.0', tables)) return current
+  // Before 0.4.0, orders neither decide the refunds of sales, nor hold money for claims.
+  return (await isGroupAt('0.4.0', tables)) ? of040 : of030
 }
 
 /**
@@ -53,9 +50,9 @@ export async function inCurrentForm(
   tables: Pick<TableSession, 'get'>,
 ): Promise<SellerOrderRow> {
   const claimed = withPostageClaimed(order)
-  if (claimed !== order && (await isGroupAt(endingsSinceVersion, tables))) {
+  if (claimed !== order && (await isGroupAt('0.6.0', tables))) {
     return withEarlierSpread(claimed)
   }
   const spread = withEarlierSpread(order)
-  return spread !== order && (await isGroupAt(byLineSinceVersion, tables)) ? spread : order
+  return spread !== order && (await isGroupAt('0.5.0', tables)) ? spread : order
 }

@@ -26,11 +26,7 @@ import type { Repaid } from '../../orders/money/messages.ts'
 import { debtOf, grantedOf, owedOf } from '../../orders/money/rules.ts'
 import { type Rules, rulesOf } from '../../orders/money/versions.ts'
 import { ordersOfPurchase } from '../../orders/rows.ts'
-import {
-  byLineSinceVersion,
-  decisionsSinceVersion,
-  type SellerOrderRow,
-} from '../../orders/tables.ts'
+import { type SellerOrderRow } from '../../orders/tables.ts'
 import { counting, openOf, senderOfOrder } from '../../orders/units.ts'
 import { countInSale, restock, salesOfPurchase } from '../../sales/restock.ts'
 import { refunds, type SaleRow } from '../../sales/tables.ts'
@@ -40,9 +36,6 @@ import { catchUpTrade, countInTrades } from '../trades.ts'
 import { rebateByLine, withLostRebate } from './amounts.ts'
 import { isStillSetOff, withLostSetOff, withoutReversed } from './disputes.ts'
 import { catchingUp, following, followingRefunds } from './units.ts'
-
-/** Before this version, an order that `settle` has booked anew counts only the units of its refunds. */
-const bookedAnewSinceVersion = 29
 
 type Unexpected = Repaid & { readonly restock: boolean; readonly tellsPartners?: true | undefined }
 
@@ -138,13 +131,14 @@ async function countInOrders(repaid: Repaid, tables: TableSession): Promise<Coun
   const counted: Counted[] = []
   const knowledge = {
     rules: await rulesOf(tables),
-    hasDecisions: await isGroupAt(decisionsSinceVersion, tables),
-    isByLine: await isGroupAt(byLineSinceVersion, tables),
+    hasDecisions: await isGroupAt('0.4.0', tables),
+    isByLine: await isGroupAt('0.5.0', tables),
   }
   const orders = await ordersOfPurchase(repaid.purchaseId, tables)
   const { decision, postageOf } = repaid
+  // Before 0.6.0, an order that `settle` has booked anew counts only the units of its refunds.
   const decider =
-    decision && (await isGroupAt(bookedAnewSinceVersion, tables))
+    decision && (await isGroupAt('0.6.0', tables))
       ? decidedBy(decision, orders, (order) => postageOf.includes(senderOfOrder(order)))
       : orders.find(({ id }) => id === decision?.orderId)
   for (const before of orders) {

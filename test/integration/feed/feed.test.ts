@@ -186,7 +186,7 @@ it('a trim between two statements of a read leaves no gap', async () => {
 
 it('begins when the group has been upgraded, with what was there before as its state', async () => {
   const replica = await openReplica()
-  const old = { ...clock(0), body: { ...clock(0).body, version: 4 } }
+  const old = { ...clock(0), body: { ...clock(0).body, version: 1 } }
   const lamp = { name: 'Lamp', category: 0, keywords: [], price: 1, quantity: 1 }
   await replica.apply(old, write({ type: 'createItem', sellerId: 1, condition: 'new', ...lamp }))
   await expect(replica.read('')).rejects.toMatchObject({ code: 'UNAVAILABLE' })

@@ -122,7 +122,7 @@ it('a sale from before the ledger has no receipt, and its refund is only shown [
 })
 
 it('a group that is not upgraded writes no row of the ledger [M9]', async () => {
-  const { sell, restore, client } = await openGroup(postgres(), { version: 13 })
+  const { sell, restore, client } = await openGroup(postgres(), { version: 9 })
   await (await sell({ terms: undefined })).refund(1)
   await restore()
   const { rows } = await client.query(`

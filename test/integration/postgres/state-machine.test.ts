@@ -576,7 +576,7 @@ describe('replicas', () => {
     expect(await machine.rows('SELECT * FROM state.cut')).toEqual([])
     const [head, older] = [{ serial: 5 }, { serial: 4 }] as Head[]
     const cuts = [cutCommand(7, head), cutCommand(6, older)]
-    const results = await machine.apply(upgradeCommand(26), numbered, ...cuts)
+    const results = await machine.apply(upgradeCommand(31), numbered, ...cuts)
     const cut = succeed({ one: true, number: 7, position: 3, head })
     expect(results.slice(2).map(({ outcome }) => outcome)).toEqual([cut, cut])
     await machine.end()

@@ -213,7 +213,7 @@ it('the data of the latest release is served during its upgrade, and bound after
   await market.disk('products').atVersion(24)
   await market.trade()
   expect((await market.disk('customers').read()).marketplace).toBe('')
-  await market.disk('products').atVersion(25)
+  await market.disk('products').atVersion(31)
   await market.trade()
   market.disks.set('customers', new Disk())
   expect(await market.misfits()).toEqual({ customers: 'empty' })

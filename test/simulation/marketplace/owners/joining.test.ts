@@ -101,7 +101,7 @@ it('a restore pauses the partners, also through a change, until they are resumed
 })
 
 it.each([
-  { version: 28, resumed: ['nord'], paused: [{ name: 'west' }] },
+  { version: 31, resumed: ['nord'], paused: [{ name: 'west' }] },
   { version: 24, resumed: ['nord', 'west'], paused: [] },
 ])('a group of version $version resumes $resumed if west is silent', async (expected) => {
   tables.put(groupVersionTable, { one: true, version: expected.version })

@@ -119,13 +119,13 @@ it('cash for cancelled units from the warehouse bears the commission, too [T26]'
   expect(commission()).toBe(100)
 })
 
-it('a log entry of version 29 takes no commission at the counter', async () => {
+it('a log entry of 0.5.0 books neither cash nor a commission at the counter', async () => {
   const id = await accepted(2)
   till.answer('hand-over', { id })
   await force(id)
-  street.tables.put(groupVersionTable, { one: true, version: 29 })
+  street.tables.put(groupVersionTable, { one: true, version: 24 })
   await street.hear(till)
-  expect([booked().atCounter, commission()]).toEqual([400, 0])
+  expect([booked().atCounter, commission()]).toEqual([0, 0])
 })
 
 it("a demo's test order bears no commission once the marketplace is live [M21]", async () => {
