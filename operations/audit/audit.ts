@@ -2,21 +2,32 @@
  * Audits a running marketplace. It changes nothing and pauses nobody. It reads page by page, and
  * keeps only the differences.
  */
+import { AppError } from '../../common/errors.ts'
 import type { LostTotal } from '../../common/lost-payments.ts'
+import { monthOf, reservationIdOf } from '../../common/trades.ts'
+import type { Home } from '../../integrations/consortium/link.ts'
+import { readStatement } from '../../integrations/consortium/operator.ts'
 import { countLost, readLost } from '../../office/work/money/lost/records.ts'
 import { closing } from '../../platform/closing.ts'
 import { pinnedIdentity } from '../../platform/rpc/members/known-members.ts'
 import { modeOfKey } from '../../purchases/payments/other-mode.ts'
+import { pageTimeoutMs } from '../../replication/audit/service.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { withHome } from '../cluster/consortium/home.ts'
 import { withDeadline } from '../cluster/office/calls.ts'
 import { replicaGroups } from '../cluster/plan.ts'
 import type { Difference } from './difference.ts'
 import { ownShareIn, type Terms, unexplainedIn } from './equation.ts'
 import { type AuditOptions, Findings } from './findings.ts'
 import { AuditedGroup } from './group.ts'
-import { type AuditedLedger, openLedger } from './ledger.ts'
-import { openCustomers, openOwnRecords } from './own-records.ts'
-import { statements } from './partners.ts'
+import {
+  type AuditedLedger,
+  type Look,
+  openCustomers,
+  openLedger,
+  openOwnRecords,
+  type Subject,
+} from './sources.ts'
 import { AuditedStripe } from './stripe.ts'
 import { subjectsOf } from './subjects.ts'
 
@@ -118,4 +129,71 @@ async function ledgerFile(ledger: AuditedLedger): Promise<Difference[]> {
   const { path, isIntact } = await ledger.file()
   const sentence = `The file ${path} is not what the payment service has written. After a restart, it would have other payments.`
   return isIntact ? [] : [{ kind: 'ledger-file', subject: 'ledger', facts: { path }, sentence }]
+}
+
+/**
+ * Compares our trades with the lists of the partners, as `./agora consortium statement` does. Each
+ * key in `traded` is a partner's name and a month. `skip` gets a sentence for each list that cannot
+ * be compared.
+ */
+export function statements(
+  cluster: Pick<Cluster, 'config'>,
+  traded: ReadonlySet<string>,
+  skip: (sentence: string) => void,
+): Subject {
+  const atHome = <T>(work: (home: Home) => Promise<T>): Promise<T> =>
+    withHome(cluster, work, { atUnixMs: Date.now() + pageTimeoutMs })
+  return {
+    async *pages() {
+      // After a restore, only the partner may know of this month's trades.
+      const listed = await atHome(async (home) => [...home.partners, ...(home.paused ?? [])])
+      const latest = listed.map(({ name }) => `${name} ${monthOf(Date.now())}`)
+      const keys = new Set([...traded, ...latest])
+      if (keys.size > 0) yield [...keys].sort()
+    },
+    look: (some) =>
+      atHome(async (home) => {
+        const looks: Look[] = []
+        for (const key of some) looks.push(await compareStatement(home, key, skip))
+        return looks
+      }),
+  }
+}
+
+async function compareStatement(
+  home: Home,
+  key: string,
+  skip: (sentence: string) => void,
+): Promise<Look> {
+  const [partner = '', month = ''] = key.split(' ')
+  if (![...home.partners, ...(home.paused ?? [])].some(({ name }) => name === partner)) {
+    // No later audit could ask it either, so this must not keep all of them incomplete.
+    const sentence = `${partner} is no longer a partner, so its list for ${month} cannot be compared.`
+    const note: Difference = {
+      kind: 'partner-statement',
+      subject: partner,
+      part: month,
+      facts: { month },
+      sentence,
+    }
+    return { key, counts: {}, differences: [], notes: [note] }
+  }
+  const { problem, differences } = await readStatement(home, partner, month).catch((error) => {
+    if (error instanceof AppError) return { problem: error.message, differences: [] }
+    throw error
+  })
+  if (problem !== null) skip(`The list of ${partner} for ${month} was not compared: ${problem}`)
+  return {
+    key,
+    counts: { statements: Number(problem === null) },
+    differences: differences.map(
+      ({ purchaseId, side, ours, theirs }): Difference => ({
+        kind: 'partner-statement',
+        subject: side === 'buying' ? purchaseId : reservationIdOf(partner, purchaseId),
+        part: partner,
+        facts: { month, side, ours, theirs },
+        sentence: `For purchase ${purchaseId}, our list says "${ours}", but that of ${partner} says "${theirs}".`,
+      }),
+    ),
+  }
 }

@@ -3,13 +3,14 @@ import { parsePurchaseId } from '../../common/ids.ts'
 import { isAtPickup, modeOfPayment } from '../../common/ledger/modes.ts'
 import type { CustomersRecords } from '../../db-customers/api.ts'
 import { pageKeysMax } from '../../replication/audit/service.ts'
-import { type GroupBooks, ordersIn, type PurchaseBooks } from './checks/books.ts'
-import { checkoutsAreRecorded } from './checks/checkouts.ts'
+import { type GroupBooks, leftOf, ordersIn, type PurchaseBooks, shown } from './checks/books.ts'
 import { overpaidByEarlierReleases } from './checks/lines.ts'
+import { endedAt } from './checks/lost.ts'
 import { paymentAsRecorded } from './checks/modes.ts'
 import { checkPurchase } from './checks/purchase.ts'
 import { neededAddresses } from './checks/seller-orders.ts'
 import { differencesIn, type Version, versionsIn } from './copies.ts'
+import type { Differences } from './difference.ts'
 import { isSettled, termsOfPurchase } from './equation.ts'
 import type { Copies, GroupViews } from './group.ts'
 import {
@@ -168,6 +169,29 @@ export function unrecordedCheckouts(sources: Sources): Subject {
 function* inPages(ids: readonly string[]): Generator<string[]> {
   for (let from = 0; from < ids.length; from += pageKeysMax)
     yield ids.slice(from, from + pageKeysMax)
+}
+
+/**
+ * A purchase is paid on one of Stripe's pages, and has that one on record: Y13 and Y14. Another
+ * checkout that nobody has paid is no difference, because a server may have died before it gave it
+ * out.
+ */
+function* checkoutsAreRecorded(books: PurchaseBooks): Differences {
+  const { id, otherCheckouts = [] } = books
+  for (const { checkoutId, payment } of otherCheckouts) {
+    if (payment === null || payment.status === 'VOIDED' || leftOf(payment) === 0) continue
+    if (endedAt(checkoutId, books) !== undefined) continue
+    const { status } = payment
+    const amount = leftOf(payment)
+    const did = status === 'APPROVED' ? 'has charged' : 'holds'
+    yield {
+      kind: 'stripe-checkout',
+      subject: id,
+      part: checkoutId,
+      facts: { status, amount },
+      sentence: `Stripe ${did} ${shown(amount, books)} for ${id} in the checkout ${checkoutId}, which that purchase does not have.`,
+    }
+  }
 }
 
 /** Those of which no group has a row. */

@@ -5,11 +5,10 @@ import type { ProductsRecords } from '../../db-products/api.ts'
 import { pageKeysMax } from '../../replication/audit/service.ts'
 import type { Denomination } from './checks/books.ts'
 import { checkHolds, checkItem, checkStore } from './checks/items.ts'
-import { checkEntry, checkLedger } from './checks/money.ts'
 import { isOverdrawn, testMoneyPaid } from './checks/modes.ts'
-import { checkBuyer, checkSeller } from './checks/people.ts'
+import { checkEntry, checkLedger } from './checks/money.ts'
 import { differencesIn, versionsIn } from './copies.ts'
-import type { Differences } from './difference.ts'
+import { type Differences, units } from './difference.ts'
 import { type Terms, termsOfPartnerPayment, termsOfSeller } from './equation.ts'
 import type { Copies, GroupViews } from './group.ts'
 import { purchases, unrecordedCheckouts } from './purchases.ts'
@@ -39,6 +38,30 @@ export function subjectsOf(sources: Sources): Subject[] {
       ...ledgersOf(group, sources),
     ]),
   ]
+}
+
+/** A buyer's count of units bought against the purchases: P15 and R4. */
+function* checkBuyer(id: number, books: CustomersRecords['buyers']): Differences {
+  const { counted } = books
+  const found = books.bought - books.refunded
+  if (counted === found) return
+  const account = counted === null ? 'has no account' : `counts ${units(counted)} as bought`
+  const sentence = `Buyer ${id} ${account}, but the purchases, less their refunds, have ${found}.`
+  yield { kind: 'buyer-count', subject: String(id), facts: { counted, found }, sentence }
+}
+
+/** A seller's counts against the items and sales: I7, P15 and R4. */
+function* checkSeller(id: number, books: ProductsRecords['sellers']): Differences {
+  const counts = [
+    ['items_sold', 'units sold', 'the sales, less their refunds, have'],
+    ['items', 'items', 'there are'],
+  ] as const
+  for (const [part, words, where] of counts) {
+    const [counted, found] = [books.counted?.[part] ?? 0, books.found[part]]
+    if (counted === found) continue
+    const sentence = `The count of ${words} of seller ${id} is ${counted}, but ${where} ${found}.`
+    yield { kind: 'seller-count', subject: String(id), part, facts: { counted, found }, sentence }
+  }
 }
 
 /** The record of a seller adds up all orders and payouts. */

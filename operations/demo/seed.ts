@@ -11,12 +11,11 @@ import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { ServerAddresses } from '../../roles/cli/context.ts'
 import { reportFailure } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
-import { createSellerClient } from '../../seller/api.ts'
+import { createSellerClient, type SellerClient } from '../../seller/api.ts'
 import { sendItems } from '../../seller/import/send.ts'
 import type { DemoServers } from './activity.ts'
 import { generatedItem } from './generated.ts'
 import { demoPassword, type DemoSeller, demoSellers } from './items.ts'
-import { setLegalDetails } from './legal-details.ts'
 import { patient } from './patience.ts'
 import { logInAsDemo } from './people.ts'
 import { setTerms } from './shipping.ts'
@@ -126,4 +125,34 @@ export async function seedGenerated(
       `${Math.round(counts.created / seconds)} a second.${before} ` +
       `Their sellers are warehouse-1 and so on; the password of each is ${demoPassword}.`,
   )
+}
+
+type Business = readonly [street: string, town: string, taxPercent: number]
+
+/** The made-up businesses of the demo sellers, for their receipts. None has a bank account. */
+const businesses: Readonly<Record<string, Business>> = {
+  northlane: ['14 North Lane', 'Boulder, CO 80302', 9.045],
+  paperboat: ['3 Inkwell Row', 'New York, NY 10003', 8.875],
+  kettle: ['88 Copper Street', 'Boston, MA 02108', 6.25],
+  sparkbay: ['512 Relay Avenue', 'Austin, TX 78701', 8.25],
+  greenfoot: ['7 Orchard Way', 'Madison, WI 53703', 5.5],
+  attic: ['21 Gable Court', 'Portland, OR 97205', 0],
+}
+
+/** Details that somebody has set stay. */
+async function setLegalDetails(
+  client: SellerClient,
+  { username, name }: Pick<DemoSeller, 'username' | 'name'>,
+): Promise<void> {
+  const business = businesses[username]
+  if (business === undefined) return
+  const [street, town, taxPercent] = business
+  const details = {
+    name: `${name} LLC`,
+    addressLines: [street, town, 'United States'],
+    taxId: `DEMO-${username.toUpperCase()}`,
+    taxPercent,
+    isTrader: true,
+  }
+  if ((await client.legalDetails()) === null) await client.setLegalDetails(details)
 }

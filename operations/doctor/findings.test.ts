@@ -9,16 +9,15 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { needs, program } from '../../platform/testing/needs.ts'
 import { folderForAll } from '../../platform/testing/temporary-folder.ts'
 import { ClusterDirectory } from '../cluster/directory.ts'
+import { doctorExitCode, error, formatFindings, ok, warning } from '../cluster/preflight/finding.ts'
 import type { ProcessStatus } from '../cluster/status/status.ts'
 import { checkCertificates, checkPems } from './certificates.ts'
-import { checkClocks, checkPorts, checkProcesses } from './cluster.ts'
-import { describePaths, type Path } from './connections.ts'
+import { checkClocks, checkPorts, checkProcesses, describePaths, type Path } from './cluster.ts'
 import { checkDataDirectory, checkSecrets, checkSpace, checkSync } from './data-directory.ts'
-import { doctorExitCode, error, formatFindings, ok, warning } from '../cluster/preflight/finding.ts'
 import { checkMemory, checkOpenFiles, checkReceiveBuffers } from './machine.ts'
-import { needs, program } from '../../platform/testing/needs.ts'
 
 const mebibyte = 2 ** 20
 const folder = folderForAll()

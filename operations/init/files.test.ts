@@ -3,8 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { assetPath } from '../../platform/assets.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
-import { serviceFiles, writeServiceFiles } from './files.ts'
-import { type Service, unitText } from './unit.ts'
+import { type Service, serviceFiles, unitText, writeServiceFiles } from './files.ts'
 
 const servers = { sellers: [{ host: '::1', port: 1 }], buyers: [{ host: '::1', port: 2 }] }
 const settings = { SHOP_URLS: 'https://shop.example', DESK_URLS: 'https://desk.example' }

@@ -10,6 +10,7 @@ import { liveDataDir } from '../../platform/public-config.ts'
 import { addToFile } from '../../platform/settings/add-to-file.ts'
 import { settingsPath } from '../../platform/settings/env-file.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { questionContext } from '../../platform/terminal/questions.ts'
 import { write } from '../../platform/terminal/style.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -21,11 +22,10 @@ import { type ClusterDirectory, openDirectory } from '../cluster/directory.ts'
 import { whyNotFounded, whyNotMounted } from '../cluster/directory/founded.ts'
 import { markPublic, readPublicMark } from '../cluster/directory/public-mark.ts'
 import { runningParts } from '../cluster/processes/running.ts'
-import { completeAnswers } from './answers.ts'
 import { fileNames, isTaken, type ServiceFile, serviceFiles, typed } from './files.ts'
 import { howToFinish, howToMove, proveKeyMoved } from './key-proof.ts'
-import { type Answers, withoutStore } from './questions.ts'
-import { settingsOf, settingsText, type Unasked } from './settings.ts'
+import { type Answers, type Question, questions, type Topic, withoutStore } from './questions.ts'
+import { problemsOf, settingsOf, settingsText, type Unasked } from './settings.ts'
 import { makeBackupFolder, prepareStore, UnusableStore } from './store.ts'
 
 export type InitFlags = Answers & {
@@ -112,6 +112,74 @@ async function askUntilStoreWorks(
     if (!(error instanceof UnusableStore && process.stdin.isTTY)) throw error
     say(`\n${error.reason}\nCorrect that, and answer again. Your other answers are kept.`)
     return await askUntilStoreWorks(flags, unasked, answers)
+  }
+}
+
+const topics = Object.keys(questions) as Topic[]
+const flagOf = (topic: Topic): string => questions[topic].flag.replace(/ .*/, '')
+
+/**
+ * Completes the flags to answers that the configuration accepts. Asks for what is missing, if there
+ * is a terminal, and suggests what was answered `before`. Throws UsageError with all problems.
+ */
+async function completeAnswers(
+  given: Answers,
+  unasked: Unasked,
+  before: Answers = {},
+): Promise<Answers> {
+  let answers: Answers = {}
+  const problems: string[] = []
+  for (const topic of topics) {
+    const question = questions[topic]
+    const problemWith = (text: string): string | undefined => {
+      if (text.trim() === '' && question.isRequired) return 'an answer'
+      const own = question.check?.(text.trim(), answers)
+      const found = problemsOf(settingsOf({ ...answers, [topic]: text.trim() }, unasked))
+      return own ?? question.variables.map((name) => found.get(name)).find(Boolean)
+    }
+    if (question.only?.when(answers) === false) {
+      // The environment may have keys for another purpose.
+      if (given[topic] && question.environment === undefined) {
+        problems.push(`${flagOf(topic)} needs ${question.only.needs}.`)
+      }
+      continue
+    }
+    const usual = before[topic] ?? question.usual?.(answers) ?? ''
+    const mayAsk = process.stdin.isTTY && problems.length === 0
+    const text = given[topic] ?? (mayAsk ? await ask(question, usual, problemWith) : usual)
+    const problem = problemWith(text)
+    const isFollowUp = given[topic] === undefined && usual !== '' && problems.length > 0
+    if (problem !== undefined && !isFollowUp) {
+      const isMissing = text.trim() === '' && question.isRequired
+      problems.push(`${flagOf(topic)}${isMissing ? ' is missing' : `: expected ${problem}`}.`)
+    }
+    answers = { ...answers, [topic]: text.trim() }
+  }
+  const [other] = problemsOf(settingsOf(answers, unasked))
+  if (problems.length === 0 && other !== undefined) {
+    problems.push(`With these answers and flags, ${other[0]} is not valid: expected ${other[1]}.`)
+  }
+  if (problems.length === 0) return answers
+  throw new UsageError([...problems, 'Nothing was written. See ./agora init --help.'].join('\n'))
+}
+
+async function ask(
+  { prompt: message, isMasked }: Question,
+  usual: string,
+  problemWith: (text: string) => string | undefined,
+): Promise<string> {
+  const { input, password } = await import('@inquirer/prompts')
+  const validate = (text: string): true | string => {
+    const problem = problemWith(text)
+    return problem === undefined || `Expected ${problem}.`
+  }
+  const context = questionContext()
+  try {
+    if (isMasked) return await password({ message, validate, mask: true }, context)
+    return await input({ message, validate, ...(usual && { default: usual }) }, context)
+  } catch (error) {
+    if (Object(error).name === 'ExitPromptError') throw new UsageError('Nothing was written.')
+    throw error
   }
 }
 

@@ -14,7 +14,7 @@ import type { BackupStore } from '../backup/store/store.ts'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { adviceAfter, findBefore, findNamed, findNewest } from './find.ts'
 import { readHistories } from './history.ts'
-import { listBackups } from './list.ts'
+import { listBackups } from './command.ts'
 import { predecessorsAfter } from './predecessors.ts'
 
 const folder = folderForEach()

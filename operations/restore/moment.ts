@@ -1,18 +1,28 @@
 /** Works out the plain backup of the moment that is restored, and tells the operator about it. */
+import { hash } from 'node:crypto'
+import { renameSync, rmSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { DAY_MS } from '../../common/time.ts'
+import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { shellWord } from '../../platform/postgres/processes.ts'
 import { gapAfter, gapRule } from '../../replication/state-machine/gap.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import { summaryOf } from '../backup/backup.ts'
 import { DamagedChanges, type Rolled } from '../backup/changes/roll-forward.ts'
+import { BackupWriter, type Header } from '../backup/file.ts'
 import { gapSince } from '../backup/lost-time.ts'
-import { readHeader } from '../backup/read.ts'
+import { inBatches } from '../backup/payments.ts'
+import { readBackup, readHeader } from '../backup/read.ts'
 import { DamagedBackup } from '../backup/sealed/encrypted-tar.ts'
+import type { BackupStore } from '../backup/store/store.ts'
 import { adviceAfter, type Found } from './find.ts'
 import type { Source, Wanted } from './source.ts'
-import { unpack } from './unpack.ts'
-import { type Rewound, rewind } from './until/rewind.ts'
+import { unpack, type Unpacking } from './unpack.ts'
+import { readEnds, type Unchecked } from './until/ends.ts'
+import { readFacts } from './until/facts.ts'
+import { compare, type Later } from './until/later.ts'
+import { uncheckedLines } from './until/report.ts'
 import { timeWithZone } from './until/time.ts'
 
 export type Moment = {
@@ -21,6 +31,12 @@ export type Moment = {
   readonly fileId: string
   /** Only if `--until` leaves out something that the store has. */
   readonly rewound: Rewound | undefined
+}
+
+type Rewound = Omit<Later, 'payments'> & {
+  /** Nothing is known of the time after this. */
+  readonly endAtMs: number
+  readonly unchecked: Unchecked | undefined
 }
 
 type Options = Pick<Wanted, 'key' | 'store'> & {
@@ -80,6 +96,58 @@ To restore what is sound, and lose the rest:
   }
   if (!(error instanceof DamagedBackup) || store === undefined) return error
   return new UsageError(`${error.message}\n${await adviceAfter(found, store, key)}`)
+}
+
+type Given = Omit<Unpacking, 'untilMs'> & { readonly store: BackupStore }
+
+/**
+ * Makes the backup of an earlier moment fit to go back to: it gets the payments of the end.
+ *
+ * `path` has the moment, which has come from `found`. The file is replaced, and the operator is
+ * told what is undone. Undefined: the moment is the end.
+ */
+async function rewind(found: Found, given: Given): Promise<Rewound | undefined> {
+  const { path } = given
+  const scratch = join(dirname(path), '1.gz')
+  const moment = await readFacts(path)
+  const { ends, unchecked } = await readEnds(found, { ...given, path: scratch, moment })
+  const endAtMs = Date.parse((ends.at(-1) ?? moment).header.takenAt)
+  for (const line of uncheckedLines(unchecked)) say(line)
+  if (unchecked === undefined && ends.every(({ header }) => header.id === moment.header.id)) {
+    say('The store has nothing after that time, so nothing is undone.')
+    return undefined
+  }
+  const { payments, ...later } = compare(moment, ends)
+  if (later.changedPayments > 0) {
+    const id = hash('sha256', [moment, ...ends].map(({ header }) => header.id).join()).slice(0, 16)
+    await copyWithPayments(path, scratch, { header: { ...moment.header, id }, payments })
+    renameSync(scratch, path)
+  }
+  if (endAtMs === Date.parse(moment.header.takenAt)) return { ...later, endAtMs, unchecked }
+  say(`From then to ${timeWithZone(endAtMs)}, all is undone, except for payments and erasures.
+  Payments that are new or have changed, and stay so: ${later.changedPayments}
+  Accounts that were deleted: ${later.deleted.length}. Addresses: ${later.addresses.length}
+  Payouts that are undone, and listed at the end: ${later.payouts.length}`)
+  return { ...later, endAtMs, unchecked }
+}
+
+type Replaced = { readonly header: Header; readonly payments: readonly ListedPayment[] }
+
+async function copyWithPayments(from: string, to: string, replaced: Replaced): Promise<void> {
+  const { positions: _, ...header } = replaced.header
+  rmSync(to, { force: true })
+  const writer = await BackupWriter.open(to)
+  try {
+    // As after a salvage, the parts are not of one moment. So the restore settles them.
+    const salvaged = Object.keys(header.tables).map((group) => [group, header.takenAt])
+    await writer.write({ ...header, salvaged: Object.fromEntries(salvaged) })
+    for await (const line of readBackup(from)) if ('rows' in line) await writer.write(line)
+    for await (const payments of inBatches(replaced.payments)) await writer.write({ payments })
+    await writer.finish()
+  } catch (error) {
+    await writer.discard()
+    throw error
+  }
 }
 
 /** Twice this still gives a gap that leaves the ids short. */

@@ -8,13 +8,24 @@
 import { isDeepStrictEqual } from 'node:util'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
+import { impliedDecimals } from '../../common/money.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { closingAll } from '../../platform/closing.ts'
+import {
+  type CurrencyConfig,
+  decimalsProblem,
+  type ExamplePrice,
+  isInDoubt,
+} from '../../platform/currency-config.ts'
 import { progress } from '../../platform/terminal/progress.ts'
+import type { RestoreTarget } from '../../replication/backup/service.ts'
+import { isRestorable } from '../../replication/state-machine/restore.ts'
+import { stateVersion } from '../../replication/state-machine/versions.ts'
+import { schemaDifference } from '../../replication/transfer/state-schema.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
 import { summaryOf } from '../backup/backup.ts'
-import type { Header, Totals } from '../backup/file.ts'
+import { type Header, stateVersionOf, type Totals } from '../backup/file.ts'
 import { callAllGroups, type GroupCalls } from '../backup/group-calls.ts'
 import {
   aboutOpenOrders,
@@ -29,13 +40,12 @@ import {
 import { inBatches, PaymentLedger } from '../backup/payments.ts'
 import { readBackup } from '../backup/read.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import type { ReplicaGroup } from '../cluster/plan.ts'
 import { areOfOneMarketplace, endWaiting, takeLedger } from '../settle/binding.ts'
 import { settlePartnersSales } from '../settle/partners-sales.ts'
 import { formatSettled, nothingSettled } from '../settle/report.ts'
 import { settle } from '../settle/settle.ts'
 import { fillCommand, rowsCommands } from './commands.ts'
-import { withDecimals } from './decimals.ts'
-import { requireFit } from './fit.ts'
 import { restorePictures } from './pictures.ts'
 
 export type Contents = {
@@ -196,6 +206,37 @@ export async function readContents(path: string): Promise<Contents> {
   return { header, totals, payments, marketplaces, openOrders }
 }
 
+/**
+ * The header with its decimals. If they are in doubt, the operator says them. Throws UsageError.
+ * Backups up to version 1 do not name the decimals of their prices.
+ */
+async function withDecimals(header: Header, path: string, config: CurrencyConfig): Promise<Header> {
+  // requireFit() refuses another currency.
+  if (header.currency !== config.currency || header.currencyDecimals !== undefined) return header
+  if (!isInDoubt(header, config)) {
+    return {
+      ...header,
+      currencyDecimals: impliedDecimals(header.currency) ?? config.currencyDecimals,
+    }
+  }
+  const problem = decimalsProblem(path, header, config, await firstPriceIn(path, header))
+  throw new UsageError(
+    `${problem} The marketplace into which you restore must have been started with the same.`,
+  )
+}
+
+async function firstPriceIn(path: string, { tables }: Header): Promise<ExamplePrice | undefined> {
+  const columns = tables.products?.find(({ name }) => name === 'items')?.columns ?? []
+  const placeOf = (column: string): number => columns.findIndex(({ name }) => name === column)
+  for await (const line of readBackup(path)) {
+    if (!('rows' in line && line.group === 'products' && line.table === 'items')) continue
+    // A copy of a partner's item has the partner's price.
+    const row = line.rows.find((one) => !one[placeOf('origin')])
+    if (row) return { name: String(row[placeOf('name')]), amount: Number(row[placeOf('price')]) }
+  }
+  return undefined
+}
+
 function rowsIn(totals: Totals): number {
   return Object.entries(totals).reduce((sum, [name, n]) => sum + (name === 'payments' ? 0 : n), 0)
 }
@@ -227,6 +268,54 @@ async function groupsToFill(groups: readonly GroupCalls[], header: Header): Prom
     }
   }
   return empty
+}
+
+type Group = ReplicaGroup['name']
+
+/**
+ * Checks that a group can take its part of a backup, before anything is changed. Throws UsageError.
+ */
+export function requireFit(header: Header, group: Group, target: RestoreTarget): void {
+  const problem = versionProblem(header, group, target)
+  if (problem !== undefined) throw new UsageError(problem)
+  if (target.currency !== header.currency) {
+    throw new UsageError(
+      `The backup has prices in ${header.currency}, and this marketplace uses ` +
+        `${target.currency}. Start a new one with CURRENCY=${header.currency}.`,
+    )
+  }
+  const { currency, currencyDecimals: decimals = impliedDecimals(currency) } = header
+  const here = target.currencyDecimals ?? impliedDecimals(currency)
+  if (decimals !== here) {
+    throw new UsageError(
+      `The backup has prices with ${decimals} decimals, and this marketplace with ${here}. ` +
+        `Start a new one with CURRENCY=${currency} and CURRENCY_DECIMALS=${decimals}.`,
+    )
+  }
+}
+
+function versionProblem(header: Header, group: Group, target: RestoreTarget): string | undefined {
+  const version = stateVersionOf(header, group)
+  const about = `The backup is of version ${version} of the data`
+  if (version > stateVersion) {
+    return `${about}, so it needs a newer Agora than this one of version ${stateVersion}.`
+  }
+  if (!isRestorable(version)) {
+    return (
+      `${about}, which no release of Agora had. Nothing was restored. Restore it with the build ` +
+      'that has made it, and then upgrade that marketplace.'
+    )
+  }
+  if (target.stateVersion !== stateVersion) {
+    return `The ${group} group runs another Agora than this command. Start it with this one.`
+  }
+  if (target.isUpgrading) {
+    return `The ${group} group is being upgraded. Restore when all its replicas run the new version.`
+  }
+  // The replicas check the tables of an older version, while they migrate them.
+  if (version < stateVersion) return undefined
+  const difference = schemaDifference(header.tables[group] ?? [], target.tables)
+  return difference && `${about}, but has other tables than this marketplace: ${difference}.`
 }
 
 /** A ledger that is kept may have more than the backup, but not less. */

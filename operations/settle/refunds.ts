@@ -1,9 +1,13 @@
 /** Settles the refunds that only one or two of the record, the sales and the payment service know. */
-import type { Refund } from '../../purchases/ports.ts'
-import { purchaseRecords } from '../../purchases/groups/records.ts'
-import { decisionMessage, parseOrderRefundId } from '../../common/orders/refunds.ts'
+import {
+  decisionMessage,
+  parseOrderRefundId,
+  type RefundKind,
+} from '../../common/orders/refunds.ts'
 import { groupOfNumber } from '../../common/product-groups.ts'
 import { lastRefundId } from '../../office/work/money/lost/records.ts'
+import { purchaseRecords } from '../../purchases/groups/records.ts'
+import type { Refund } from '../../purchases/ports.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import {
   movesMoney,
@@ -11,13 +15,14 @@ import {
   ordersIn,
   postageRepaidIn,
   type PurchaseBooks,
+  refundsOf,
+  unitsOf,
   unitsOfSerial,
   withItemId,
 } from '../audit/checks/books.ts'
 import { reservedPostage } from '../audit/checks/postage.ts'
 import { sum } from '../audit/difference.ts'
 import { newWrite, withDeadline } from '../cluster/office/calls.ts'
-import { unrecordedIn } from './at-pickup.ts'
 import { explainRepayment, type LostRefund, unpaidRefundOf } from './lost-refunds.ts'
 import {
   goodsText,
@@ -57,6 +62,58 @@ async function* recordCounted(order: Order, books: PurchaseBooks, steps: Steps):
     await steps.products[groupOfNumber(order.id) - 1]?.countRefund(empty, withDeadline())
     yield* record(lost, books, steps)
   }
+}
+
+type Records = PurchaseBooks['refunds']
+
+/**
+ * Works out the lost refunds of an order that is paid at pickup. No payment provider knows them. So
+ * if the customers group has lost their records, only the order tells what they came to.
+ *
+ * It returns what the order has counted, and no record has: one refund for the units that were
+ * never paid, and one for all that was handed back. Nothing if it is the order that is behind.
+ */
+function unrecordedIn(order: Order, books: PurchaseBooks): LostRefund[] {
+  const records = books.refunds.filter(
+    ({ id, state }) => state !== 'failed' && !order.refunds.some((due) => due.id === id),
+  )
+  const lacking = unitsLacking(order, records)
+  if (lacking.some(({ paid }) => paid < 0)) return []
+  const linesOf = (which: 'paid' | 'unpaid'): LostRefund['lines'] =>
+    lacking.flatMap(({ itemId, [which]: quantity }) => (quantity > 0 ? { itemId, quantity } : []))
+  const own = refundsOf(order, { ...books, refunds: records })
+  const adjustment =
+    (order.rebates?.refunded.adjustment ?? 0) -
+    sum(own, ({ decision }) => decision?.rebate?.adjustment ?? 0)
+  const lost = (kind: RefundKind, lines: LostRefund['lines'], reason: string): LostRefund => {
+    const rebate = kind === 'unpaid' || adjustment === 0 ? undefined : { postage: 0, adjustment }
+    const decision = { orderId: order.id, kind, rebate, isPaidElsewhere: true } as const
+    return { id: `lost-${order.id}-${own.length}-${kind}`, lines, restock: false, reason, decision }
+  }
+  const [unpaid, paid] = [linesOf('unpaid'), linesOf('paid')]
+  const handedBack = lost(paid.length > 0 ? 'units' : 'amount', paid, 'This was handed back.')
+  return [
+    ...(unpaid.length > 0 ? [lost('unpaid', unpaid, 'This was cancelled.')] : []),
+    ...(paid.length > 0 || adjustment > 0 ? [handedBack] : []),
+  ]
+}
+
+/** For each line. `paid` is negative if the records have more than the order. */
+function unitsLacking({ lines, refunds, at_pickup }: Order, records: Records) {
+  const unitsIn = (some: Records, itemId: string): number =>
+    sum(some, (record) => unitsOf(itemId, record.lines))
+  const [due, recorded] = [
+    refunds.filter(({ kind }) => kind === 'unpaid'),
+    records.filter(({ decision }) => decision?.kind === 'unpaid'),
+  ]
+  return lines.map(withItemId).map(({ itemId, serial, refunded }) => {
+    const all = refunded - unitsIn(records, itemId)
+    const neverPaid = at_pickup?.unpaid
+      ? unitsOfSerial(serial, [{ lines: at_pickup.unpaid }]) - unitsOfSerial(serial, due)
+      : refunded
+    const unpaid = Math.max(0, Math.min(all, neverPaid - unitsIn(recorded, itemId)))
+    return { itemId, unpaid, paid: all - unpaid }
+  })
 }
 
 async function* record({ id, ...what }: LostRefund, books: PurchaseBooks, steps: Steps): Settling {

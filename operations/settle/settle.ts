@@ -4,6 +4,7 @@
  */
 import { AppError } from '../../common/errors.ts'
 import type { UndonePurchase } from '../../common/lost-payments.ts'
+import { isOpen } from '../../common/purchase-states.ts'
 import { beginEntry } from '../../office/work/audit-log.ts'
 import { requireState } from '../../office/work/money/lost/decide.ts'
 import {
@@ -12,35 +13,48 @@ import {
   modeOf,
   type ProviderCall,
 } from '../../office/work/money/lost/provider.ts'
-import { advanceLost, type LostPayment, readLost } from '../../office/work/money/lost/records.ts'
+import {
+  advanceLost,
+  lastRefundId,
+  type LostPayment,
+  readLost,
+} from '../../office/work/money/lost/records.ts'
 import { countLostUnits } from '../../office/work/money/lost/stock.ts'
 import { commandLineCall } from '../../office/work/office.ts'
 import { closingAll } from '../../platform/closing.ts'
 import { progress } from '../../platform/terminal/progress.ts'
+import { hostedIn } from '../../purchases/payments/providers.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult } from '../../roles/cli/output.ts'
 import { audit, type AuditReport, openSources } from '../audit/audit.ts'
-import { leftOf, type PurchaseBooks } from '../audit/checks/books.ts'
+import { leftOf, type PurchaseBooks, shown } from '../audit/checks/books.ts'
 import type { GroupViews } from '../audit/group.ts'
-import { openOwnRecords } from '../audit/own-records.ts'
 import { listAtStripe, purchases } from '../audit/purchases.ts'
-import { asNumbers, keysOf, type Sources } from '../audit/sources.ts'
+import { asNumbers, keysOf, openOwnRecords, type Sources } from '../audit/sources.ts'
 import { callAllGroups } from '../backup/group-calls.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { refuseMisfits } from '../cluster/groups/parts.ts'
 import { withDeadline, withOffice } from '../cluster/office/calls.ts'
 import { adviceOn, adviceWithoutBooks, portalOrderAdvice } from './advice.ts'
 import { endWaiting, requireSettleable } from './binding.ts'
-import { voidOtherCheckouts } from './checkouts.ts'
 import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
-import { giveBack } from './give-back.ts'
 import { recordLost } from './lost-payments.ts'
 import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
 import { settlePartnersSales } from './partners-sales.ts'
 import { isPortalOrder, settlePortalOrder } from './portal-order.ts'
 import { settlePurchase } from './purchase.ts'
+import { countAllAsRefunded } from './refunds.ts'
 import { formatSettled, type Named, nothingSettled, type SettleReport } from './report.ts'
-import { type AllSteps, connectSteps, paymentsIn, type Settling, unlessRefused } from './steps.ts'
+import {
+  type AllSteps,
+  connectSteps,
+  endHolds,
+  isAnywhere,
+  paymentsIn,
+  type Settling,
+  type Steps,
+  unlessRefused,
+} from './steps.ts'
 
 type Parts = { readonly sources: Sources; readonly steps: AllSteps; readonly call: ProviderCall }
 
@@ -81,6 +95,17 @@ export async function settle(cluster: Cluster, options: SettleOptions): Promise<
   }
 }
 
+/** A restore fills that group last. Until then, every seller and every purchase seems lost. */
+async function requireCustomers(cluster: Cluster): Promise<void> {
+  if (cluster.config.engines.customers === 'postgres') return
+  using groups = closingAll(callAllGroups(cluster))
+  if (!(await groups[0]?.describeTarget(''))?.isEmpty) return
+  throw new UsageError(
+    'The customers group has no data, and nothing was changed. If a restore was interrupted, ' +
+      'repeat it.',
+  )
+}
+
 /** A run that fails may have changed something, so its entry stays open. */
 function recordedIfChanging(
   cluster: Cluster,
@@ -94,49 +119,6 @@ function recordedIfChanging(
     await end(report.settled.length > 0 || items.some(({ isRemoved }) => isRemoved))
     return report
   })
-}
-
-/** Resolves with what it has done: nothing, unless the purchase is lost or has failed. */
-export async function refundLost(
-  cluster: Cluster,
-  { purchaseId, restock }: { readonly purchaseId: string; readonly restock: boolean },
-): Promise<string[]> {
-  await refuseMisfits(cluster)
-  return await withParts(cluster, async ({ sources, steps }) => {
-    const books = await booksIfLost(purchaseId, sources)
-    const done: string[] = []
-    if (books && !isPortalOrder(purchaseId)) await note(giveBack(books, { restock }, steps), done)
-    if (done.length === 0 && books?.purchase === null && books.payment?.status === 'APPROVED') {
-      throw new AppError('NOT_REFUNDABLE', { message: `All of ${purchaseId} is refunded already` })
-    }
-    return done
-  })
-}
-
-async function booksIfLost(id: string, sources: Sources): Promise<PurchaseBooks | undefined> {
-  const read = async () => (await lookAt(id, purchases(sources)))?.books
-  const books = await read()
-  const mayBeAtStripe = sources.stripe !== undefined && !books?.payment && !books?.checkoutId
-  // Nothing but Stripe's whole list tells the checkout of a purchase that has not recorded it.
-  if (mayBeAtStripe) for await (const _ of listAtStripe(sources));
-  const found = mayBeAtStripe ? await read() : books
-  requireStripe(sources)
-  return found
-}
-
-/** A restore fills that group last. Until then, every seller and every purchase seems lost. */
-async function requireCustomers(cluster: Cluster): Promise<void> {
-  if (cluster.config.engines.customers === 'postgres') return
-  using groups = closingAll(callAllGroups(cluster))
-  if (!(await groups[0]?.describeTarget(''))?.isEmpty) return
-  throw new UsageError(
-    'The customers group has no data, and nothing was changed. If a restore was interrupted, ' +
-      'repeat it.',
-  )
-}
-
-function requireStripe({ stripe }: Sources): void {
-  if (stripe?.failure) throw stripe.failure
 }
 
 async function withParts<Result>(
@@ -208,6 +190,15 @@ async function settleAll(
   }
 }
 
+function requireDifferences(checkoutIds: readonly string[], { differences }: AuditReport): void {
+  const known = differences.flatMap(({ kind, part }) => (kind === 'stripe-checkout' ? part : []))
+  const unknown = checkoutIds.find((id) => !known.includes(id))
+  if (unknown === undefined) return
+  throw new UsageError(
+    `The audit names no second payment with the checkout ${unknown}, and nothing was changed.`,
+  )
+}
+
 /**
  * Records what is left of these purchases, and ends the cases that the provider has ended. Resolves
  * with those that wait.
@@ -244,17 +235,24 @@ async function decideToVoid(
   return decided
 }
 
-function requireDifferences(checkoutIds: readonly string[], { differences }: AuditReport): void {
-  const known = differences.flatMap(({ kind, part }) => (kind === 'stripe-checkout' ? part : []))
-  const unknown = checkoutIds.find((id) => !known.includes(id))
-  if (unknown === undefined) return
-  throw new UsageError(
-    `The audit names no second payment with the checkout ${unknown}, and nothing was changed.`,
-  )
-}
-
-async function note(settling: Settling, done: string[]): Promise<void> {
-  for await (const step of settling) done.push(step)
+/**
+ * Closes the checkouts at Stripe that no purchase has on record, and that nobody would capture.
+ * Money that was taken goes back only if the operator has named its checkout in `unwanted`.
+ */
+async function* voidOtherCheckouts(
+  { id: reference, purchase, otherCheckouts = [] }: PurchaseBooks,
+  unwanted: readonly string[],
+  steps: Steps,
+): Settling {
+  // A server may have opened a page, and be about to record it.
+  const mayBeNew = purchase !== null && isOpen(purchase.state) && purchase.checkout?.id === ''
+  for (const { checkoutId, payment } of otherCheckouts) {
+    const status = payment?.status
+    if (status === 'VOIDED' || (status === undefined && mayBeNew)) continue
+    if (status === 'APPROVED' && !unwanted.includes(checkoutId)) continue
+    await hostedIn(steps).voidPayment({ reference, checkoutId }, withDeadline().deadline)
+    yield status ? `voided the payment of ${checkoutId}` : 'closed its payment page'
+  }
 }
 
 async function name(
@@ -292,4 +290,74 @@ async function findLostSellers({ sources, steps }: Parts): Promise<LostSeller[]>
     }
   }
   return lost
+}
+
+/** Resolves with what it has done: nothing, unless the purchase is lost or has failed. */
+export async function refundLost(
+  cluster: Cluster,
+  { purchaseId, restock }: { readonly purchaseId: string; readonly restock: boolean },
+): Promise<string[]> {
+  await refuseMisfits(cluster)
+  return await withParts(cluster, async ({ sources, steps }) => {
+    const books = await booksIfLost(purchaseId, sources)
+    const done: string[] = []
+    if (books && !isPortalOrder(purchaseId)) await note(giveBack(books, { restock }, steps), done)
+    if (done.length === 0 && books?.purchase === null && books.payment?.status === 'APPROVED') {
+      throw new AppError('NOT_REFUNDABLE', { message: `All of ${purchaseId} is refunded already` })
+    }
+    return done
+  })
+}
+
+async function booksIfLost(id: string, sources: Sources): Promise<PurchaseBooks | undefined> {
+  const read = async () => (await lookAt(id, purchases(sources)))?.books
+  const books = await read()
+  const mayBeAtStripe = sources.stripe !== undefined && !books?.payment && !books?.checkoutId
+  // Nothing but Stripe's whole list tells the checkout of a purchase that has not recorded it.
+  if (mayBeAtStripe) for await (const _ of listAtStripe(sources));
+  const found = mayBeAtStripe ? await read() : books
+  requireStripe(sources)
+  return found
+}
+
+/**
+ * `./agora refund` for a purchase that is lost or has failed, but whose payment or sale is there.
+ * Yields nothing if the purchase is an ordinary one, or nothing is left. Throws AppError.
+ */
+export async function* giveBack(
+  books: PurchaseBooks,
+  options: { readonly restock: boolean },
+  steps: Steps,
+): Settling {
+  const { id, purchase, payment, currency } = books
+  if (purchase !== null && purchase.state !== 'failed') return
+  const isTaken = payment?.status === 'APPROVED' || payment?.status === 'AUTHORIZED'
+  const amount = { amount: isTaken ? leftOf(payment) : 0, currency }
+  if (payment !== null && amount.amount > 0) {
+    // A purchase that has failed has a voided payment, like all others that have.
+    if (payment.status === 'AUTHORIZED' || (purchase !== null && payment.refunds.length === 0)) {
+      await paymentsIn(books, steps).voidPayment(id, withDeadline().deadline)
+    } else {
+      const request = { reference: lastRefundId(id), paymentReference: id, amount }
+      if (
+        (await paymentsIn(books, steps).refundPayment(request, withDeadline().deadline)) !==
+        'REFUNDED'
+      ) {
+        const message = 'The payment service has declined the refund. Nothing has changed.'
+        throw new AppError('NOT_REFUNDABLE', { message })
+      }
+    }
+    yield `gave ${shown(amount, books)} back`
+  }
+  const mayBeDelivered = payment?.status === 'APPROVED' || isAnywhere(books, 'confirmed')
+  yield* endHolds(books, mayBeDelivered ? 'confirm' : 'release', steps)
+  if (mayBeDelivered) yield* countAllAsRefunded(books, options, steps)
+}
+
+function requireStripe({ stripe }: Sources): void {
+  if (stripe?.failure) throw stripe.failure
+}
+
+async function note(settling: Settling, done: string[]): Promise<void> {
+  for await (const step of settling) done.push(step)
 }

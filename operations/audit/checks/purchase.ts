@@ -1,11 +1,10 @@
 /** All checks of what is recorded under the id of a purchase. A new one is a line in this list. */
 import type { Difference, Differences } from '../difference.ts'
-import { isLostButEnded, pickupsArePaidOnce } from './at-pickup.ts'
 import type { PurchaseBooks } from './books.ts'
 import { linesRepayTheirCost, refundedHasReachedBuyer } from './lines.ts'
 import { isDecided } from './lost.ts'
-import { booksFitOrders, purchaseIsExplained } from './money.ts'
 import { modesFitPayment } from './modes.ts'
+import { booksFitOrders, purchaseIsExplained } from './money.ts'
 import {
   amountsFitRefunds,
   noRefundStaysDue,
@@ -26,10 +25,20 @@ import {
   refundsFitPurchase,
   repaymentsFitRefunds,
 } from './payments.ts'
-import { portalOrderFitsReservation } from './portal-orders.ts'
 import { postageFitsOrders, postageFitsReservations, postageGoesBackOnce } from './postage.ts'
-import { reservationsFitPurchase, salesFitRefunds, salesFitReservations } from './reservations.ts'
-import { openOrdersHaveAddresses, ordersAddUp, ordersFitSales } from './seller-orders.ts'
+import {
+  portalOrderFitsReservation,
+  reservationsFitPurchase,
+  salesFitRefunds,
+  salesFitReservations,
+} from './reservations.ts'
+import {
+  isLostButEnded,
+  openOrdersHaveAddresses,
+  ordersAddUp,
+  ordersFitSales,
+  pickupsArePaidOnce,
+} from './seller-orders.ts'
 
 const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
   paymentHasPurchase,

@@ -1,6 +1,6 @@
 /**
- * Takes backups in the background: when schedule.ts says that one is due, and when the changes cannot
- * follow the last one.
+ * The duty `backups`. It takes a backup when schedule.ts says that one is due, and when the changes
+ * cannot follow the last one. Between the backups, it sends changes and pictures into the store.
  */
 import { randomInt } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
@@ -15,11 +15,13 @@ import type { BackupsConfig } from '../../cluster/config/backups.ts'
 import { type BackupsState, saveBackupsState } from '../../cluster/status/backups-state.ts'
 import { readStatus } from '../../cluster/status/status.ts'
 import { withParts } from '../changes/parts.ts'
+import { sendChanges, type Sending } from '../changes/send.ts'
+import type { Look } from '../changes/sender.ts'
 import { callAllGroups } from '../group-calls.ts'
+import { followPictures } from '../pictures/follow.ts'
 import { noteName, readNotes, writeNote } from '../store/machines.ts'
 import { backupsAmong } from '../store/names.ts'
 import { openStore } from '../store/open.ts'
-import { type Beside, followBackups } from './beside.ts'
 import { marketplaceIdOf } from './marketplace.ts'
 import { beginRemembering, listUnlessMissing, rememberAsUsed } from './missing-disk.ts'
 import { intervalAfter, nextTurn, retryAfterMs, type Turn } from './schedule.ts'
@@ -82,6 +84,84 @@ export async function makeBackups(current: () => Cluster, stop: AbortSignal): Pr
     clearInterval(watch)
     outdated.abort()
     await following
+  }
+}
+
+type Beside = Pick<Sending, 'cluster' | 'config' | 'hesitation' | 'signal'> & {
+  readonly report: (state: Partial<BackupsState>) => void
+  /** Called every few seconds while no changes can follow the last backup. */
+  readonly wantBackup: () => void
+}
+
+type Pictures = {
+  readonly marketplace: string
+  readonly stop: AbortController
+  readonly ended: Promise<void>
+}
+
+/**
+ * Sends the changes, and also the pictures while it is this machine's turn. Resolves when `signal`
+ * is aborted and the last changes are sent.
+ */
+async function followBackups(beside: Beside): Promise<void> {
+  const { cluster, config, signal, report, wantBackup } = beside
+  const products = new ProductsChanges()
+  let pictures: Pictures | undefined
+  const startPictures = (marketplace: string): Pictures => {
+    const stop = new AbortController()
+    const own = anySignal(signal, stop.signal)
+    const ended = followPictures({
+      ...{ cluster, config, marketplace, signal: own },
+      store: openStore(config.store, own),
+      changed: () => products.next(),
+      report: (picturesProblem, picturesWaiting) => report({ picturesProblem, picturesWaiting }),
+    })
+    return { marketplace, stop, ended }
+  }
+  const onLook: Sending['onLook'] = (look, marketplace) => {
+    if (!look.canGoOn) wantBackup()
+    products.see(look)
+    if (pictures !== undefined && (!look.isOwnTurn || pictures.marketplace !== marketplace)) {
+      pictures.stop.abort()
+      pictures = undefined
+      report({ picturesProblem: undefined, picturesWaiting: undefined })
+    }
+    if (look.isOwnTurn && look.head !== undefined) pictures ??= startPictures(marketplace)
+  }
+  await sendChanges({
+    ...beside,
+    onLook,
+    onProblem: (problem) => report({ changesProblem: problem }),
+  })
+  await pictures?.ended
+}
+
+/**
+ * Wakes the follower of pictures when a products group has changed, because that may be an upload.
+ */
+class ProductsChanges {
+  /** For each group, the position of its last change. */
+  readonly #seen = new Map<string, number>()
+  #hasChanged = false
+  #wake: (() => void) | undefined
+
+  see({ changedAt }: Look): void {
+    for (const [part, position] of Object.entries(changedAt)) {
+      if (!part.startsWith('products') || position <= (this.#seen.get(part) ?? 0)) continue
+      this.#seen.set(part, position)
+      this.#hasChanged = true
+    }
+    if (this.#hasChanged) this.#wake?.()
+  }
+
+  /** Resolves when a group has changed since it last did. */
+  async next(): Promise<void> {
+    if (!this.#hasChanged) {
+      await new Promise<void>((resolve) => {
+        this.#wake = resolve
+      })
+    }
+    this.#hasChanged = false
   }
 }
 

@@ -19,7 +19,7 @@ const REMEMBERED_MAX = 1_000
 
 export class Copier {
   readonly names: PictureNames
-  /** The files that compare.ts is about to delete. A picture that comes back is taken out. */
+  /** The files that the follower is about to delete. A picture that comes back is taken out. */
   readonly doomed = new Set<string>()
   readonly #store: BackupStore
   readonly #key: MachineKey

@@ -8,17 +8,15 @@ import { rememberCurrency } from '../../../platform/currency-config.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { type Cluster, stopAndStart } from '../cluster.ts'
-import { type Group, groupCalled, isDatabaseGroup, planCluster, serviceOf } from '../plan.ts'
-import { checkSettingsFor, handSettingsTo, refusalOfSupervisor } from '../settings/apply.ts'
+import {
+  type Group,
+  groupCalled,
+  groups,
+  isDatabaseGroup,
+  planCluster,
+  serviceOf,
+} from '../plan.ts'
 import { currencyProblem } from '../preflight/currency.ts'
-import { groupProblems, whatRemains } from '../status/problems.ts'
-import { type ProcessStatus, readStatus } from '../status/status.ts'
-import { supervisedProcesses } from './control.ts'
-import { hasHalted, problemsAround } from './halted-others.ts'
-import { NextRun, restartTimeoutMs } from './next-run.ts'
-import { refusedSettings } from './refused-settings.ts'
-import { nodeObstacle, rollingObstacle } from './rolling-obstacle.ts'
-import { inStages } from './rolling-order.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
 import {
   isRunning,
@@ -26,6 +24,13 @@ import {
   runningParts,
   runningSupervisor,
 } from '../processes/running.ts'
+import { checkSettingsFor, handSettingsTo, refusalOfSupervisor } from '../settings/apply.ts'
+import { groupProblems, whatRemains } from '../status/problems.ts'
+import { type ProcessStatus, readStatus } from '../status/status.ts'
+import { supervisedProcesses } from './control.ts'
+import { NextRun, restartTimeoutMs } from './next-run.ts'
+import { refusedSettings } from './refused-settings.ts'
+import { nodeObstacle, rollingObstacle } from './rolling-obstacle.ts'
 
 /** For how long only the restarted process is asked, between two looks at its whole group. */
 const askAloneMs = 2_000
@@ -142,6 +147,45 @@ async function restartAll(
   return exitCodes.error
 }
 
+/** Each stage needs those before it. The groups of one stage do not need each other. */
+const stages: readonly (readonly Group[])[] = [
+  groups.filter(isDatabaseGroup),
+  ['payment'],
+  groups.filter((group) => !isDatabaseGroup(group) && group !== 'payment'),
+]
+
+/**
+ * The first process of each group is restarted alone, so that a bad program or setting stops only
+ * one. Then the groups of the stage go on side by side, each with one process at a time.
+ *
+ * `restart` resolves with whether to go on. After a failure no further restart begins, and this
+ * resolves with false once those that are under way have ended.
+ */
+export async function inStages<Target>(
+  listTargets: (group: Group) => Promise<readonly Target[]>,
+  restart: (target: Target) => Promise<boolean>,
+): Promise<boolean> {
+  let hasFailed = false
+  const oneByOne = async (targets: readonly Target[]): Promise<void> => {
+    for (const target of targets) {
+      if (hasFailed) return
+      if (!(await restart(target))) hasFailed = true
+    }
+  }
+  for (const stage of stages) {
+    const remaining: (readonly Target[])[] = []
+    for (const group of stage) {
+      const targets = await listTargets(group)
+      await oneByOne(targets.slice(0, 1))
+      if (hasFailed) return false
+      remaining.push(targets.slice(1))
+    }
+    await Promise.all(remaining.map(oneByOne))
+    if (hasFailed) return false
+  }
+  return true
+}
+
 /**
  * Those that have halted come first, then others that do not work. The leader comes last, so that
  * it hands over only once.
@@ -202,4 +246,48 @@ async function restart(
   if (notBack === undefined) return next
   return `${name} was restarted, but its group does not work as before:\n${notBack}
 Its log: ${part.logPath(name)}`
+}
+
+/**
+ * Returns a function that tells which processes of the service do not work, each with the reason.
+ * Call it with each status, before and after the restart of `target`.
+ *
+ * Halted members count as missing, because the next build may halt the target, too. But a target
+ * that has halted or is down takes nothing away, and the halted ones wait for this very restart.
+ *
+ * `worksAlone` is for the engine `postgres`, whose processes need no majority. If such a target
+ * serves nobody, it waits for no other process, because all may need the same new setting.
+ */
+export function problemsAround(
+  target: Pick<ProcessStatus, 'name' | 'group'>,
+  { worksAlone = false }: { readonly worksAlone?: boolean } = {},
+): (status: readonly ProcessStatus[]) => Map<string, string> {
+  let isExcused = false
+  let wasBroken: boolean | undefined
+  return (status) => {
+    const members = status.filter((one) => serviceOf(one) === serviceOf(target))
+    const own = members.find(({ name }) => name === target.name)
+    wasBroken ??= own !== undefined && isBroken(own)
+    if (worksAlone && wasBroken) return groupProblems(members.filter((one) => one === own))
+    isExcused ||= own?.pid === undefined || hasHalted(own)
+    const problems = groupProblems(
+      members.filter((one) => one === own || !(isExcused && hasHalted(one))),
+    )
+    for (const { name } of members.filter(hasHalted)) {
+      if (!problems.has(name)) continue
+      const advice = 'Restart it with a corrected build, or remove it from its group'
+      problems.set(name, `it has halted ${problems.get(name)}. ${advice}`)
+    }
+    return problems
+  }
+}
+
+/** A process that runs and does not answer may only be slow. */
+function isBroken({ pid, probe, replication, lastError }: ProcessStatus): boolean {
+  if (!probe.answered) return pid === undefined || lastError !== undefined
+  return !probe.ready || replication?.writable === false
+}
+
+function hasHalted({ replication }: ProcessStatus): boolean {
+  return replication?.halt !== undefined
 }

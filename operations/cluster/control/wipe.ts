@@ -2,17 +2,24 @@
  * `./agora wipe REPLICA`: deletes all data of a database replica and starts it again, as if its
  * disk had been replaced. Refused if the group cannot spare this disk.
  */
-import { lstatSync } from 'node:fs'
+import { existsSync, lstatSync } from 'node:fs'
 import { join } from 'node:path'
 import { isSameAddress } from '../../../common/host-port.ts'
-import { type MemberId, memberId } from '../../../common/member.ts'
+import { type MemberId, memberId, quorumOf } from '../../../common/member.ts'
 import { productGroupOf } from '../../../common/product-groups.ts'
+import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import { waitFor } from '../../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { describeHalt } from '../../../replication/halt/halt.ts'
 import { wayOut } from '../../../replication/halted-voters.ts'
-import { groupAmong } from '../../../replication/identity/reports.ts'
-import { belongsToGroup, memberOf } from '../../../replication/operator/raft-status.ts'
+import { groupAmong, type KnownGroup } from '../../../replication/identity/reports.ts'
+import { identityIn, identityText } from '../../../replication/identity/stamp.ts'
+import {
+  belongsToGroup,
+  memberOf,
+  type RaftGroupStatus,
+} from '../../../replication/operator/raft-status.ts'
+import type { SequencerGroupStatus } from '../../../replication/operator/sequencer-status.ts'
 import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
 import type { Halt } from '../../../replication/replicated-log.ts'
 import { say } from '../../../roles/cli/output.ts'
@@ -23,17 +30,19 @@ import {
   type GroupConnection,
 } from '../groups/connections.ts'
 import { askGroup, pinnedOn, rememberPresentMembers } from '../groups/present.ts'
+import type { GroupStatus } from '../members/changeable.ts'
+import { whyHaltsNeed, whyLagsNeed } from '../members/halted.ts'
 import { deleteReplicaData, setReplicaDataAside } from '../members/member-process.ts'
 import { isDatabaseGroup } from '../plan.ts'
 import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'
 import { checkSettingsFor, handSettingsTo } from '../settings/apply.ts'
 import { findRecorded, restartProcess } from './control.ts'
-import { mayHoldOtherGroup } from './stopped-disk.ts'
-import { whyCustomersNeed, whyProductsNeed, whyStillNeeded } from './wipe-check.ts'
 
 const killAfterMs = 10_000
 const killedAfterMs = 5_000
 const returnWait = { timeoutMs: 60_000, pollMs: 200 }
+
+const onlyCopy = 'it is the only voting member of its group, and there is no other copy of its data'
 
 /** Resolves with the exit code. `restart` also starts a replica that `./agora kill` holds down. */
 export async function wipe(
@@ -99,6 +108,13 @@ export async function wipe(
   return await (group === 'products' ? isOutside(cluster, id) : hasReturned(cluster, id))
 }
 
+/** This terminal need not have the replica's DATABASE_URL. One that is down may have been wiped. */
+function hasDataElsewhere({ config, directory }: Cluster, name: string): boolean {
+  const entry = lstatSync(join(directory.path, name, 'postgres'), { throwIfNoEntry: false })
+  if (entry !== undefined) return false
+  return ownDatabaseUrl(config) !== undefined || !directory.isHeldDown(name)
+}
+
 async function whyNeeded<View>(
   id: MemberId,
   connect: () => GroupConnection<View>,
@@ -113,11 +129,126 @@ async function whyNeeded<View>(
   })
 }
 
-/** This terminal need not have the replica's DATABASE_URL. One that is down may have been wiped. */
-function hasDataElsewhere({ config, directory }: Cluster, name: string): boolean {
-  const entry = lstatSync(join(directory.path, name, 'postgres'), { throwIfNoEntry: false })
-  if (entry !== undefined) return false
-  return ownDatabaseUrl(config) !== undefined || !directory.isHeldDown(name)
+/**
+ * Why a disk must still not be wiped after 10 s; undefined as soon as it can be. Many reasons pass
+ * by themselves: the group is electing a leader, forming a view, or admitting a restarted member.
+ */
+export async function whyStillNeeded(
+  whyNow: () => Promise<string | undefined>,
+  { timeoutMs = 10_000, pollMs = 200 } = {},
+): Promise<string | undefined> {
+  let need = await whyNow()
+  if (need === undefined || need === onlyCopy) return need
+  say(`The group needs this disk now. Waiting up to ${timeoutMs / 1_000} s for that to change ...`)
+  const isSpare = async () => {
+    need = await whyNow()
+    return need === undefined
+  }
+  await waitFor(isSpare, { timeoutMs, pollMs })
+  return need
+}
+
+/** Why this disk must not be wiped; undefined if it can be. */
+export function whyProductsNeed(
+  id: MemberId,
+  view: RaftGroupStatus,
+  first = view,
+): string | undefined {
+  if (view.leader === undefined) return whyUnknown('leader', view)
+  const voters = view.members.filter(({ role }) => role === 'voter' || role === 'leader')
+  if (!voters.some((voter) => voter.id === id)) return undefined
+  if (voters.length === 1) return onlyCopy
+  const healthy = voters.filter(
+    ({ id: other, state }) => other !== id && (state === 'replicate' || state === 'probe'),
+  ).length
+  const quorum = quorumOf(voters.length)
+  return (
+    whyTooFew({ healthy, members: voters.length, quorum }) ?? whyBehind(id, quorum, first, view)
+  )
+}
+
+/**
+ * Why this disk must not be wiped; undefined if it can be. A majority of the voters must be in
+ * the view without this one: together they have every acknowledged write, or are about to have it.
+ */
+export function whyCustomersNeed(
+  id: MemberId,
+  view: SequencerGroupStatus,
+  first = view,
+): string | undefined {
+  const { configured: members, quorum, views } = view
+  const [main] = views
+  const hasVote = view.members.some(
+    (one) => one.id === id && ['voter', 'member'].includes(one.role),
+  )
+  if (main !== undefined && !hasVote) return undefined
+  if (members === 1 && hasVote) return onlyCopy
+  if (main === undefined) return whyUnknown('view', view)
+  const healthy = main.entered.filter((other) => other !== id).length
+  return whyTooFew({ healthy, members, quorum }) ?? whyBehind(id, quorum, first, view)
+}
+
+/** The others must also apply the log, as far as this member had when the command began. */
+function whyBehind(
+  id: MemberId,
+  quorum: number,
+  first: GroupStatus,
+  now: GroupStatus,
+): string | undefined {
+  return whyHaltsNeed(id, quorum, now) ?? whyLagsNeed(id, quorum, { first, now })
+}
+
+/** A group accepts writes for a short time without a leader or a view. Then `reason` is empty. */
+function whyUnknown(missing: 'leader' | 'view', { reason }: { readonly reason: string }): string {
+  const why = reason === '' ? '' : ` (${reason})`
+  return `its group has no ${missing}, so it is not known what the other members have${why}`
+}
+
+type Count = { readonly healthy: number; readonly members: number; readonly quorum: number }
+
+function whyTooFew({ healthy, members, quorum }: Count): string | undefined {
+  if (healthy >= quorum) return undefined
+  return (
+    `without it only ${healthy} of ${members} members would be healthy, and ${quorum} are needed. ` +
+    'Bring the others back first.'
+  )
+}
+
+/** False if it does not stop. */
+async function stopAndHoldDown({ part, process: { name } }: RecordedProcess): Promise<boolean> {
+  part.holdDown(name)
+  const running = part.findProcess(name)
+  if (running !== undefined) terminate(part, running)
+  const hasStopped = (): boolean =>
+    part.findProcess(name)?.state === 'down' && (running === undefined || !isRunning(part, running))
+  if (await waitFor(hasStopped, { timeoutMs: killAfterMs })) return true
+  if (running !== undefined) signalProcess(part, running, 'SIGKILL')
+  return await waitFor(hasStopped, { timeoutMs: killedAfterMs })
+}
+
+/**
+ * Opens the database of a stopped replica, to see which group its data belongs to. Also resolves
+ * with true if the data does not open, because the cause may be only a full disk.
+ */
+async function mayHoldOtherGroup(
+  { directory }: Cluster,
+  name: string,
+  group: KnownGroup | undefined,
+): Promise<boolean> {
+  const dataDir = join(directory.path, name)
+  if (!group?.isSealed || !existsSync(join(dataDir, 'postgres', 'PG_VERSION'))) return false
+  const postgres = await startPostgres({ dataDir, runtimeName: name }).catch(() => undefined)
+  if (postgres === undefined) return true
+  try {
+    const client = await postgres.connect('identity')
+    const { rows } = await client.query('SELECT applied, context FROM replica.position')
+    const stored = identityIn(rows[0].context ?? undefined)
+    return rows[0].applied > 0 && (stored && identityText(stored.identity)) !== group.identity
+  } catch {
+    return true
+  } finally {
+    await postgres.stop()
+  }
 }
 
 /** Waits until a products replica knows that the group must admit it again. */
@@ -168,16 +299,4 @@ async function hasReturned(cluster: Cluster, id: MemberId): Promise<ExitCode> {
   say(`It has not returned after ${seconds} s. It continues by itself.`)
   say('To see how far it is: ./agora members customers')
   return exitCodes.unavailable
-}
-
-/** False if it does not stop. */
-async function stopAndHoldDown({ part, process: { name } }: RecordedProcess): Promise<boolean> {
-  part.holdDown(name)
-  const running = part.findProcess(name)
-  if (running !== undefined) terminate(part, running)
-  const hasStopped = (): boolean =>
-    part.findProcess(name)?.state === 'down' && (running === undefined || !isRunning(part, running))
-  if (await waitFor(hasStopped, { timeoutMs: killAfterMs })) return true
-  if (running !== undefined) signalProcess(part, running, 'SIGKILL')
-  return await waitFor(hasStopped, { timeoutMs: killedAfterMs })
 }

@@ -18,14 +18,8 @@ import {
   productsOf,
 } from '../cluster.ts'
 import { dataDirOption, outputOption, parseAddress, parseCount } from '../flags.ts'
-import type { ReplicaGroup } from '../plan.ts'
+import { membersVariable, type ReplicaGroup } from '../plan.ts'
 import type { Changing } from './change-members.ts'
-import {
-  addUnsupportedCommands,
-  noLearners,
-  refuseForCustomers,
-  sharingMembers,
-} from './unsupported.ts'
 
 const showHelp = `
 Exit code: 0 the group takes writes, 1 it does not.`
@@ -141,6 +135,40 @@ function addChanges(parent: Command, groupName: ReplicaGroup['name']): void {
     .action((flags: Flags & { to?: MemberId }) =>
       run(flags, (commands, changing) => commands.transferLeadership(changing, flags.to)),
     )
+}
+
+/**
+ * Why the members of a group whose engine is `postgres` cannot be changed, and what to do instead.
+ */
+function sharingMembers({ kind, name }: ReplicaGroup): string {
+  return (
+    `The processes of this group share a PostgreSQL (${kind.toUpperCase()}_ENGINE). They are no members that could be\n` +
+    `changed: start and stop them as you like, and list them in ${membersVariable(name)}.`
+  )
+}
+
+const noLearners = 'It has no learners: a new member gets its vote once it has caught up.'
+
+const reasons: Readonly<Record<string, string>> = {
+  promote: noLearners,
+  'transfer-leadership':
+    'This group has no leader: its members take turns in numbering the messages.',
+}
+
+function refuseForCustomers(what: string, reason: string): void {
+  process.stderr.write(`The customers group does not support \`${what}\`. ${reason}\n`)
+  process.exitCode = exitCodes.error
+}
+
+/** Changes that a group does not have. Each is refused with the reason and what to do instead. */
+export function addUnsupportedCommands(customers: Command): void {
+  for (const [name, reason] of Object.entries(reasons)) {
+    customers
+      .command(name, { hidden: true })
+      .argument('[words...]')
+      .allowUnknownOption()
+      .action(() => refuseForCustomers(name, reason))
+  }
 }
 
 function addAdopt(parent: Command, groupName: ReplicaGroup['name']): void {

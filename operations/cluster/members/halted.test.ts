@@ -13,7 +13,7 @@ import {
 import type { MemberAnswer } from '../../../replication/operator/report.ts'
 import { sequencerGroupStatus } from '../../../replication/operator/sequencer-status.ts'
 import type { GroupAction, LogIndex } from '../../../replication/replicated-log.ts'
-import { whyCustomersNeed, whyProductsNeed } from '../control/wipe-check.ts'
+import { whyCustomersNeed, whyProductsNeed } from '../control/wipe.ts'
 import type { GroupStatus } from './changeable.ts'
 import { haltObstacleTo } from './halted.ts'
 

@@ -1,22 +1,31 @@
-/** The duty that mails the operator. It connects a Notifier to the cluster and the mail server. */
-import { accessSync, constants } from 'node:fs'
+/**
+ * The duty that mails the operator. It connects a Notifier to the cluster and the mail server, and
+ * keeps the record of what was sent: in a file for this machine, and in the audit log for all.
+ */
+import { accessSync, constants, existsSync } from 'node:fs'
 import { uptime } from 'node:os'
+import { join } from 'node:path'
+import { z } from 'zod'
 import { unlessOutage } from '../../../common/deadline.ts'
-import { automaticOperator } from '../../../office/work/audit-log.ts'
+import { AppError } from '../../../common/errors.ts'
+import { jsonIn } from '../../../common/json.ts'
+import { refuseNewer } from '../../../common/newer-data.ts'
+import { automaticOperator, beginEntry } from '../../../office/work/audit-log.ts'
 import { commandLineCall, type Office, type OfficeCall } from '../../../office/work/office.ts'
 import { watchWaiting } from '../../../office/work/waiting.ts'
 import { pause, unlessAborted } from '../../../platform/abort.ts'
+import { writeFileAtomically } from '../../../platform/atomic-file.ts'
 import { hideSecrets } from '../../../platform/secrets/hide.ts'
+import { readText, RefusedFile } from '../../../platform/text-file.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { Cluster } from '../cluster.ts'
 import { isOnDuty } from '../duties.ts'
 import { withOffice } from '../office/calls.ts'
 import { warnedStatus } from '../status/warned.ts'
+import { type LoggedMail, noMemory, QUIET_MS } from './decide.ts'
 import { digestLetter } from './letter.ts'
-import { readLoggedMails, takeTurn } from './logged-mails.ts'
-import { readSaved, writeSaved } from './memory-file.ts'
 import { type Kind, LASTING_LOOKS, type Sight, topics } from './notice.ts'
-import { Notifier, type Ports } from './notifier.ts'
+import { Notifier, type Ports, type Saved, type Turn } from './notifier.ts'
 import { type Route, routeOf, senderOf } from './send.ts'
 import { troublesIn } from './troubles.ts'
 
@@ -112,4 +121,120 @@ export function portsOf(cluster: Cluster, { office, route, signal }: Parts): Por
       reported.add(cause)
     },
   }
+}
+
+const version = 1
+
+const quietMs = z.number().min(0).max(QUIET_MS)
+
+/** `notices.json` in the data directory: what the operator has been told, and how long ago. */
+const stored = z.object({
+  /** The address that was told. */
+  to: z.string(),
+  told: z.array(z.string()),
+  quietMs,
+  serial: z.number(),
+  begun: z.array(z.object({ serial: z.number(), quietMs })),
+  uptimeMs: z.number(),
+})
+
+const pathIn = (dataDir: string): string => join(dataDir, 'notices.json')
+
+type Place = { readonly dataDir: string; readonly to: string }
+
+/** Another address has been told nothing. Throws NewerData. */
+export function readSaved({ dataDir, to }: Place, uptimeMs: number): Saved {
+  const path = pathIn(dataDir)
+  if (!existsSync(path)) return { ...noMemory, uptimeMs }
+  const content = contentOf(path)
+  refuseNewer(path, { found: Number(content.version) || version, known: version })
+  const { data } = stored.safeParse(content)
+  // A damaged file may have recorded a mail a moment ago.
+  if (data === undefined) return { ...noMemory, quietMs: QUIET_MS, uptimeMs }
+  const { to: before, ...saved } = data
+  return before === to ? saved : { ...saved, told: [] }
+}
+
+function contentOf(path: string): Record<string, unknown> {
+  try {
+    return Object(jsonIn(readText(path)))
+  } catch (error) {
+    if (error instanceof RefusedFile) return {}
+    throw error
+  }
+}
+
+export function writeSaved({ dataDir, to }: Place, saved: Saved): void {
+  writeFileAtomically(pathIn(dataDir), `${JSON.stringify({ version, to, ...saved })}\n`)
+}
+
+/** Names a mail's entry in the audit log. */
+const action = 'notify'
+const subject = 'operator'
+const separator = ', '
+/** The limit of an entry's note. */
+const NOTE_LENGTH_MAX = 1_000
+/** Those of a day. */
+const MAILS_MAX = 24
+
+/** Newest first. Undefined: the customers group does not answer. */
+async function readLoggedMails(call: OfficeCall): Promise<LoggedMail[] | undefined> {
+  const request = { context: {}, action, subjectStart: subject, limit: MAILS_MAX }
+  const page = await call.office.customers
+    .listActions(request, call.withDeadline())
+    .catch(unlessFailing)
+  return page?.actions.map(({ serial, isDone, note }) => ({
+    serial,
+    isSent: isDone,
+    ids: note.split(separator),
+  }))
+}
+
+/**
+ * Machines agree through the audit log on who sends the next mail. Each that wants to adds an
+ * entry. The log orders them, and all but the first withdraw.
+ *
+ * `serial`: of the newest mail that the caller knows. `taken`: there is a newer one. Undefined: the
+ * group takes no writes.
+ */
+async function takeTurn(
+  call: OfficeCall,
+  ids: readonly string[],
+  serial: number,
+): Promise<Turn | 'taken' | undefined> {
+  try {
+    // An entry would count as data, and a restore needs a marketplace that has none.
+    if (!(await hasData(call))) return { end: async () => undefined }
+    const entry = await beginEntry(call, { action, subject, note: noteOf(ids) })
+    const mails = await readLoggedMails(call)
+    const isFirst = mails?.every((mail) => mail.serial <= serial || mail.serial >= entry.serial)
+    if (isFirst) return entry
+    await entry.end(false)
+    return mails && 'taken'
+  } catch (error) {
+    return unlessFailing(error)
+  }
+}
+
+async function hasData({ office: { customers }, withDeadline }: OfficeCall): Promise<boolean> {
+  const first = { context: {}, limit: 1 }
+  const [{ actions }, ...ofRoles] = await Promise.all([
+    customers.listActions(first, withDeadline()),
+    ...(['SELLER', 'BUYER'] as const).map((role) =>
+      customers.findAccounts({ ...first, role, which: 'ALL_ACCOUNTS' }, withDeadline()),
+    ),
+  ])
+  return actions.length > 0 || ofRoles.some(({ accounts }) => accounts.length > 0)
+}
+
+/** Another machine takes the ids that do not fit for new, and may name them once more. */
+function noteOf(ids: readonly string[]): string {
+  const all = ids.join(separator)
+  if (all.length <= NOTE_LENGTH_MAX) return all
+  return all.slice(0, all.lastIndexOf(separator, NOTE_LENGTH_MAX))
+}
+
+function unlessFailing(error: unknown): undefined {
+  if (error instanceof AppError) return undefined
+  throw error
 }

@@ -6,15 +6,14 @@ import { tracesConfig } from '../../../platform/observability/traces-config.ts'
 import { parseUrl } from '../../../platform/postgres/url.ts'
 import { type Cluster, givenTo, stopAndStart, withSettings } from '../cluster.ts'
 import type { ClusterConfig } from '../config.ts'
+import { addressVariables } from '../config/variables.ts'
 import { type Group, isDatabaseGroup, planCluster } from '../plan.ts'
+import { differences } from '../settings/record.ts'
 import { databaseProblems } from './database-problems.ts'
-import { mailServerProblems } from './mail-server.ts'
 import { nodeProblems } from './node-options.ts'
 import { onThisMachine } from './ports.ts'
-import { rulesProblems } from './rules-file.ts'
+import { mailServerProblems, rulesProblems } from './rules-file.ts'
 import { bucketProblems } from './settings-check.ts'
-import { differences } from '../settings/record.ts'
-import { addressVariables } from '../config/variables.ts'
 
 type Fixed = {
   /** The part of the configuration that must stay the same. */

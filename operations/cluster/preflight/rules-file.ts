@@ -1,8 +1,8 @@
 /**
- * A buyer server does not start with a screening file that is not valid. These checks say so once,
- * before anything is started or stopped.
+ * A buyer server does not start with a screening file that is not valid, or with real money but no
+ * mail server. These checks say so once, before anything is started or stopped.
  */
-import { invalidRulesNote } from '../../../buyer/config.ts'
+import { invalidRulesNote, mailServerProblem } from '../../../buyer/config.ts'
 import { RulesError } from '../../../buyer/screening/rules.ts'
 import { readRules } from '../../../buyer/screening/screen.ts'
 import type { Cluster } from '../cluster.ts'
@@ -19,6 +19,12 @@ export function rulesProblems({ config }: Cluster): string[] {
     if (error instanceof RulesError) return [error.message]
     throw error
   }
+}
+
+/** For a machine with a buyer server. */
+export function mailServerProblems({ config }: Cluster): string[] {
+  const problem = mailServerProblem(config)
+  return problem === undefined ? [] : [problem]
 }
 
 /** The running servers know their file. This terminal may have other settings. */

@@ -14,18 +14,21 @@ import { assetPath } from '../../../platform/assets.ts'
 import { writeFileAtomically } from '../../../platform/atomic-file.ts'
 import { shellEnvironment } from '../../../platform/config.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
+import { seedAll } from '../../demo/seed.ts'
 import { type Cluster, completeShape, lastShape, newCluster } from '../cluster.ts'
+import { trialDirectory, trialNames } from '../consortium/trial-folders.ts'
 import { type ClusterDirectory, openDirectory } from '../directory.ts'
 import { madeWith } from '../directory/made-with.ts'
-import { type ClusterShape, serversOf, serverUrls } from '../plan.ts'
-import { seedAll } from '../../demo/seed.ts'
+import { type ClusterShape, defaultShape, localAddresses, serversOf, serverUrls } from '../plan.ts'
 import type { ReadyReport, UpOptions } from './up.ts'
-import { trialDirectory, trialNames } from '../consortium/trial-folders.ts'
-import { basePortsOf } from '../consortium/trial-ports.ts'
 
 const small = { customers: 1, products: 1, sellers: 1, buyers: 1 }
 const unitsMax = 1_000
+
+/** The ports of one marketplace have gaps, into which those of the next ones usually fit. */
+const portStep = 250
 
 export type TrialOptions = Omit<UpOptions, 'beforeReady'> & {
   readonly dataDir: string | undefined
@@ -88,6 +91,54 @@ function planAll({ dataDir, count, shape: given, readyTimeoutMs }: TrialOptions)
     const shape = { ...wanted, basePort: ports[place] as number }
     return plan(name, directory, { shape, readyTimeoutMs })
   })
+}
+
+export type PortRequest = {
+  readonly name: string
+  readonly shape: Omit<ClusterShape, 'basePort'>
+  /** The base port that its data has run with. */
+  readonly lastPort: number | undefined
+}
+
+/**
+ * Chooses the base port of each marketplace, so that none collide. A marketplace with data keeps
+ * its ports, unless `given`, the port on the command line, is a new one. Throws UsageError if two
+ * of those would collide.
+ */
+export function basePortsOf(requests: readonly PortRequest[], given: number | undefined): number[] {
+  const usual = (place: number): number => (given ?? defaultShape.basePort) + place * portStep
+  const keeps = given === undefined || requests.some(({ lastPort }, n) => lastPort === usual(n))
+  const users = new Map<number, string>()
+  const clashOf = ({ shape }: PortRequest, basePort: number) =>
+    portsOf({ ...shape, basePort }).find((port) => users.has(port))
+  const take = ({ name, shape }: PortRequest, basePort: number): number => {
+    for (const port of portsOf({ ...shape, basePort })) users.set(port, name)
+    return basePort
+  }
+  const kept = requests.map((request) => {
+    if (!keeps || request.lastPort === undefined) return undefined
+    const clash = clashOf(request, request.lastPort)
+    if (clash === undefined) return take(request, request.lastPort)
+    throw new UsageError(
+      `With these options, ${users.get(clash)} and ${request.name} would both need port ${clash}. ` +
+        'Nothing was started. To move all marketplaces to new ports, with their data, choose ' +
+        `another first port, as in --base-port ${usual(0) + 2_000}.`,
+    )
+  })
+  return requests.map((request, place) => {
+    let basePort = kept[place]
+    if (basePort !== undefined) return basePort
+    for (basePort = usual(place); clashOf(request, basePort) !== undefined;) basePort += portStep
+    return take(request, basePort)
+  })
+}
+
+/** Each address comes with the two ports after it: for datagrams, probes, brokers and pages. */
+function portsOf(shape: ClusterShape): number[] {
+  const addresses = Object.values(localAddresses(shape)).join()
+  return [...addresses.matchAll(/:(\d+)/g)].flatMap(([, port]) =>
+    [0, 1, 2].map((after) => Number(port) + after),
+  )
 }
 
 function plan(

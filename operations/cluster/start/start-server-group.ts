@@ -7,32 +7,31 @@ import { rememberCurrency } from '../../../platform/currency-config.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
 import { say } from '../../../roles/cli/output.ts'
-import { bucketProblems, requireSettings } from '../preflight/settings-check.ts'
-import { mailServerProblems } from '../preflight/mail-server.ts'
-import { rulesProblems } from '../preflight/rules-file.ts'
 import type { Cluster } from '../cluster.ts'
+import { refuseSharedDatabase } from '../config/database-url.ts'
+import { stopLeftovers } from '../control/down.ts'
 import type { ClusterDirectory } from '../directory.ts'
 import { type Duty, runDuties } from '../duties.ts'
 import {
   type Group,
   groupName,
   isDatabaseGroup,
-  type PlannedProcess,
   planCluster,
+  type PlannedProcess,
 } from '../plan.ts'
-import { stopLeftovers } from '../control/down.ts'
 import { currencyProblem } from '../preflight/currency.ts'
 import { engineProblems } from '../preflight/data-problems.ts'
 import { databaseProblems } from '../preflight/database-problems.ts'
-import { refuseSharedDatabase } from '../config/database-url.ts'
 import { onThisMachine, portProblems } from '../preflight/ports.ts'
+import { mailServerProblems, rulesProblems } from '../preflight/rules-file.ts'
+import { bucketProblems, requireSettings } from '../preflight/settings-check.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
-import { reportFailedStart } from './failed-start.ts'
-import { keptBy, runUntilStopped } from './run.ts'
+import { runningSupervisor } from '../processes/running.ts'
 import { secretProblems } from '../secrets/digest.ts'
 import { haltProblems } from '../secrets/halted.ts'
+import { reportFailedStart } from './failed-start.ts'
+import { keptBy, runUntilStopped } from './run.ts'
 import { SettingsKeeper } from './settings-keeper.ts'
-import { runningSupervisor } from '../processes/running.ts'
 
 const readyTimeoutMs = 120_000
 

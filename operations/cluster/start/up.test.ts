@@ -1,19 +1,22 @@
-import { chmodSync, chownSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { once } from 'node:events'
+import { chmodSync, chownSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { Server } from 'node:http'
+import { createServer } from 'node:net'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { listenHttp } from '../../../platform/http/listen.ts'
-import { firstPort } from '../../../platform/testing/ports.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
-import { folderForEach } from '../../../platform/testing/temporary-folder.ts'
+import { needs, root } from '../../../platform/testing/needs.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
+import { folderForEach, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
+import { until } from '../../../platform/until.ts'
 import { newCluster } from '../cluster.ts'
 import { ClusterDirectory } from '../directory.ts'
-import { siteAddresses } from '../plan.ts'
-import { runUntilStopped } from './run.ts'
+import { type PlannedProcess, siteAddresses } from '../plan.ts'
+import { Supervisor } from '../processes/supervisor.ts'
 import { allReady } from './all-ready.ts'
-import { up } from './up.ts'
-import { needs, root } from '../../../platform/testing/needs.ts'
+import { runUntilStopped } from './run.ts'
+import { startAfterReplicas, up } from './up.ts'
 
 const folder = folderForEach()
 afterEach(() => void vi.restoreAllMocks())
@@ -172,5 +175,67 @@ describe('up', () => {
       getReady: async () => steps.push('not ready') === 0,
     })
     expect(steps).toEqual(['begin', 'not ready', 'end', 'stop'])
+  })
+})
+
+describe('the head start of the replicas', () => {
+  const argv = ['-e', 'setInterval(() => {}, 1000)']
+  const idle = { host: '127.0.0.1', port: firstPort, argv, tls: undefined, secret: '' }
+  const replica: PlannedProcess = { ...idle, name: 'products-0', group: 'products' }
+  const server: PlannedProcess = { ...idle, name: 'buyer-0', group: 'buyers' }
+  const waiting = { timeoutMs: 120_000, signal: new AbortController().signal }
+
+  let directory: ClusterDirectory
+  let supervisor: Supervisor
+  const serverState = (): string | undefined => supervisor.processes()[1]?.state
+
+  beforeEach(() => {
+    // The head start runs out only when a test moves the clock.
+    vi.useFakeTimers({ toFake: ['performance'] })
+    directory = new ClusterDirectory(temporaryFolder())
+    directory.create()
+    supervisor = new Supervisor({ directory, environment: () => ({}), say: () => undefined })
+    supervisor.start([replica, server], [server])
+    return async () => {
+      vi.useRealTimers()
+      await supervisor.stop()
+    }
+  })
+
+  function listen(): void {
+    const listening = createServer((socket) => socket.destroy()).listen(replica.port, replica.host)
+    onTestFinished(() => void listening.close())
+  }
+
+  function crash(): void {
+    process.kill(supervisor.processes()[0]?.pid ?? Number.NaN, 'SIGKILL')
+  }
+
+  function holdDown(): void {
+    directory.holdDown(replica.name)
+    crash()
+  }
+
+  it.each([
+    ['listens, ready or not', listen],
+    ['has crashed', crash],
+    ['is held down', holdDown],
+    ['has hung for 20 s', () => void vi.advanceTimersByTime(20_000)],
+  ])('starts the servers once the replica %s', async (_, happen) => {
+    const looks = vi.spyOn(supervisor, 'processes')
+    const started = startAfterReplicas(supervisor, waiting)
+    await until(() => looks.mock.calls.length > 2)
+    expect(serverState()).toBe('starting')
+    happen()
+    await started
+    expect(serverState()).toBe('running')
+  })
+
+  it('starts no server after Ctrl-C', async () => {
+    const stopping = new AbortController()
+    const started = startAfterReplicas(supervisor, { ...waiting, signal: stopping.signal })
+    stopping.abort()
+    await started
+    expect(serverState()).toBe('starting')
   })
 })

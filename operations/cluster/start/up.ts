@@ -4,36 +4,42 @@ import { dirname, resolve } from 'node:path'
 import { usualRules } from '../../../buyer/config.ts'
 import { messageOf } from '../../../common/errors.ts'
 import { formatHostPort } from '../../../common/host-port.ts'
+import { isTestKey } from '../../../integrations/stripe/config.ts'
+import { pause } from '../../../platform/abort.ts'
 import { writeFileAtomically } from '../../../platform/atomic-file.ts'
 import { rememberCurrency } from '../../../platform/currency-config.ts'
 import { whyForeign } from '../../../platform/private-folder.ts'
-import { isTestKey } from '../../../integrations/stripe/config.ts'
 import { withoutCredentials } from '../../../platform/secrets/hide.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
-import { bucketProblems, requireSettings } from '../preflight/settings-check.ts'
-import { mailServerProblems } from '../preflight/mail-server.ts'
-import { rulesProblems } from '../preflight/rules-file.ts'
-import type { Cluster } from '../cluster.ts'
-import type { ProcessRecord } from '../directory.ts'
-import { type Duty, runDuties } from '../duties.ts'
-import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '../plan.ts'
-import { followMemberChanges } from '../members/follow-changes.ts'
+import { type Cluster, withMemberChanges } from '../cluster.ts'
 import { stopLeftovers } from '../control/down.ts'
+import type { ProcessRecord } from '../directory.ts'
+import { readChangesFile } from '../directory/member-changes.ts'
+import { type Duty, runDuties } from '../duties.ts'
+import {
+  isDatabaseGroup,
+  planCluster,
+  type PlannedProcess,
+  portalAddresses,
+  serverUrls,
+} from '../plan.ts'
 import { currencyProblem } from '../preflight/currency.ts'
 import { dataProblems } from '../preflight/data-problems.ts'
 import { databaseProblems } from '../preflight/database-problems.ts'
+import { portProblems } from '../preflight/ports.ts'
+import { mailServerProblems, rulesProblems } from '../preflight/rules-file.ts'
+import { bucketProblems, requireSettings } from '../preflight/settings-check.ts'
+import { refusalOf, type WaitOptions, waitUntilReady } from '../processes/readiness.ts'
+import { runningParts, runningSupervisor } from '../processes/running.ts'
+import type { Supervisor } from '../processes/supervisor.ts'
+import { ledgerNote } from '../status/misfits.ts'
 import { allReady } from './all-ready.ts'
 import { reportFailedStart } from './failed-start.ts'
 import { fixedSites, listenNote, listenProblems } from './listen.ts'
-import { portProblems } from '../preflight/ports.ts'
-import { needsReplicas, startAfterReplicas } from './replicas-first.ts'
-import type { Sites } from './sites.ts'
 import { keptBy, runUntilStopped } from './run.ts'
 import { SettingsKeeper } from './settings-keeper.ts'
-import { waitUntilReady } from '../processes/readiness.ts'
-import { runningParts, runningSupervisor } from '../processes/running.ts'
-import { ledgerNote } from '../status/misfits.ts'
+import type { Sites } from './sites.ts'
 
 /** What `--json` and `--ready-file` print. */
 export type ReadyReport = {
@@ -187,6 +193,72 @@ function whyUnwritable(file: string): string | undefined {
   } catch (error) {
     return messageOf(error)
   }
+}
+
+const membersPollMs = 1_000
+
+/**
+ * Watches members.json, to which `./agora members` writes. Calls `apply` with the changed cluster
+ * after each change, until `signal` is aborted.
+ */
+function followMemberChanges(
+  cluster: Cluster,
+  { signal, apply }: { readonly signal: AbortSignal; apply(changed: Cluster): Promise<void> },
+): void {
+  const read = (): string => JSON.stringify(readChangesFile(cluster.directory))
+  let applied = read()
+  let reportedProblem = ''
+  const poll = async (): Promise<void> => {
+    try {
+      const now = read()
+      reportedProblem = ''
+      if (now === applied) return
+      applied = now
+      await apply(withMemberChanges(cluster))
+    } catch (error) {
+      const problem = messageOf(error)
+      if (problem !== reportedProblem) say(problem)
+      reportedProblem = problem
+    }
+  }
+  const timer = setInterval(poll, membersPollMs)
+  signal.addEventListener('abort', () => clearInterval(timer))
+}
+
+/**
+ * The replicas get a head start on these. A server can do nothing without them, and its attempts to
+ * reach them would take the processor that they need.
+ */
+function needsReplicas({ group }: PlannedProcess): boolean {
+  return !isDatabaseGroup(group) && group !== 'payment'
+}
+
+/** One replica that hangs, or has much to recover, must not keep the marketplace closed. */
+const headStartMaxMs = 20_000
+const loadingPollMs = 200
+
+/**
+ * Starts the deferred processes once each replica listens, has ended, or is held down. The replicas
+ * need not be ready, because people can browse a group that has halted or has no majority.
+ * `timeoutMs` is that of the whole start. Resolves with the milliseconds that it has waited.
+ */
+export async function startAfterReplicas(
+  supervisor: Supervisor,
+  { timeoutMs, signal }: Pick<WaitOptions, 'timeoutMs' | 'signal'>,
+): Promise<number> {
+  const startedAtMs = performance.now()
+  const endAtMs = startedAtMs + Math.min(headStartMaxMs, timeoutMs / 3)
+  const isLoading = async (name: string): Promise<boolean> => {
+    const now = supervisor.processes().find((one) => one.name === name)
+    return now?.state === 'running' && now.restarts === 0 && (await refusalOf(now)) !== undefined
+  }
+  for (const { name } of supervisor.processes().filter(({ group }) => isDatabaseGroup(group))) {
+    while (!signal.aborted && performance.now() < endAtMs && (await isLoading(name))) {
+      await pause(loadingPollMs, signal)
+    }
+  }
+  if (!signal.aborted) supervisor.startDeferred()
+  return performance.now() - startedAtMs
 }
 
 export function readyReport(

@@ -11,7 +11,6 @@ import { serviceOf } from '../plan.ts'
 import { answerShortener } from './failed-checks.ts'
 import { blockNotes, haltedGroups, haltNote } from './halts.ts'
 import { groupsWithoutMajority, tooFewMembers } from './lost-majority.ts'
-import { describePasses } from './passes.ts'
 import type { ProcessStatus } from './status.ts'
 import { describeAtRisk } from './unsaved.ts'
 import { warningsIn } from './warnings.ts'
@@ -67,6 +66,40 @@ export function formatStatus(processes: readonly ProcessStatus[], width = Infini
 function describeDriven({ purchases }: ProcessStatus): string[] {
   const { drives = 0 } = purchases ?? {}
   return drives === 0 ? [] : [`drives ${drives} ${plural(drives, 'purchase')}`]
+}
+
+/**
+ * When each group last compared all its rows, and whether it is doing so now. One line for each
+ * group, from the replica that is furthest.
+ */
+function describePasses(processes: readonly ProcessStatus[]): string[] {
+  const furthest = new Map<string, ReplicaStatus>()
+  for (const process of processes) {
+    const { replication, role } = process
+    const { lastEndedAtMs, current } = replication?.checkPass ?? {}
+    if (replication === undefined || role === 'removed' || !(lastEndedAtMs || current)) continue
+    const other = furthest.get(serviceOf(process))
+    if (replication.appliedIndex > (other?.appliedIndex ?? -1)) {
+      furthest.set(serviceOf(process), replication)
+    }
+  }
+  return [...furthest].map(([group, status]) => `${group}: ${describePass(status)}`)
+}
+
+function describePass({ checkPass, groupTimeMs }: ReplicaStatus): string {
+  const { lastEndedAtMs, current } = checkPass ?? {}
+  const since = (atMs: number): string => formatAge(groupTimeMs - atMs)
+  const ended = lastEndedAtMs
+    ? `the last pass over all rows ended ${since(lastEndedAtMs)} ago`
+    : 'no pass over all rows has ended yet'
+  if (current === undefined) return ended
+  const where = current.table === undefined ? '' : `, now in ${current.table}`
+  return `${ended}; one has been under way for ${since(current.beganAtMs)}${where}`
+}
+
+function formatAge(ageMs: number): string {
+  const minutes = Math.floor(Math.max(0, ageMs) / 60_000)
+  return minutes < 120 ? `${minutes} min` : `${Math.floor(minutes / 60)} h`
 }
 
 function describeWaiting({ purchases }: ProcessStatus): string[] {

@@ -1,10 +1,23 @@
 /** `./agora status`: asks all processes of a cluster for their state. */
 import type { Tier } from '../../../common/fair-queue.ts'
-import { formatHostPort, isSameAddress } from '../../../common/host-port.ts'
+import {
+  formatHostPort,
+  formatMember,
+  isSameAddress,
+  type Member,
+} from '../../../common/host-port.ts'
 import { createCustomersClient } from '../../../db-customers/api.ts'
 import { createProductsClient } from '../../../db-products/api.ts'
 import { closing } from '../../../platform/closing.ts'
 import { untilChecked } from '../../../platform/object-store/check.ts'
+import {
+  groupAmong,
+  type KnownGroup,
+  strangerAdvice,
+  withoutStrangers,
+} from '../../../replication/identity/reports.ts'
+import { presentSeats, type Seat } from '../../../replication/operator/present-members.ts'
+import { type MemberAnswer, parseReport } from '../../../replication/operator/report.ts'
 import type { ReplicaStatus, StatusReply } from '../../../replication/replica/status.ts'
 import type { Cluster } from '../cluster.ts'
 import { firstToAsk, lastKnown, pinnedOn } from '../groups/present.ts'
@@ -21,7 +34,6 @@ import {
 import { lastFatalError } from '../processes/last-error.ts'
 import { type Probe, probe } from '../processes/readiness.ts'
 import { isPaused, runningParts, runningProcesses } from '../processes/running.ts'
-import { readGroup, type ReplicaRole } from './group-status.ts'
 
 export type Warning = {
   readonly kind:
@@ -52,6 +64,9 @@ export type AtRisk = {
   /** Those of a bucket. Only the machine that sends them knows of any. */
   readonly pictures: number
 }
+
+/** Neither an `outsider` nor a `removed` process has a seat. */
+type ReplicaRole = Seat['role'] | 'outsider' | 'removed'
 
 export type ProcessStatus = {
   readonly name: string
@@ -166,6 +181,86 @@ export async function askReplica(
   using client = closing(connect({ members: [{ host, port }], secret, logger: silentLogger() }))
   const deadline = { atUnixMs: Date.now() + timeoutMs }
   return await client.getStatus({ metrics, details: true }, { deadline })
+}
+
+type Replica = {
+  readonly name: string
+  readonly pid: number | undefined
+  readonly probe: Probe
+  readonly replication: ReplicaStatus | undefined
+  readonly role?: ReplicaRole
+}
+
+type GroupOnList = {
+  readonly listed: readonly Member[]
+  /** The listed ones, and those that this machine has heard of. */
+  readonly firstToAsk: readonly Member[]
+  /** The members if none of them tells. */
+  readonly lastKnown: readonly Member[]
+  /** The identity that this machine has pinned for the group. */
+  readonly pinned?: string | undefined
+}
+
+type Asked<Status> = { readonly member: Member; readonly status: Status }
+
+/**
+ * Asks the replicas that the group has now, and returns them by id. A listed process without a seat
+ * is included only while it runs. Each is asked once.
+ */
+export async function readGroup<Status extends Replica>(
+  { listed, firstToAsk, lastKnown, pinned }: GroupOnList,
+  read: (member: Member) => Promise<Status>,
+): Promise<Status[]> {
+  const asked = new Map<string, Asked<Status>>()
+  let seats: Seat[] | undefined
+  let group: KnownGroup | undefined
+  for (let unasked = firstToAsk; unasked.length > 0;) {
+    await Promise.all(
+      unasked.map(async (member) => {
+        asked.set(formatMember(member), { member, status: await read(member) })
+      }),
+    )
+    group = groupAmong([...asked.values()].map(answerOf), pinned ?? group?.identity)
+    for (const [key, one] of asked) asked.set(key, unlessStranger(one, group))
+    seats = presentSeats([...asked.values()].map(answerOf), listed)
+    unasked = (seats ?? []).filter((seat) => !asked.has(formatMember(seat)))
+  }
+  const members = seats ?? lastKnown
+  const unseated = listed.filter(({ id }) => !members.some((member) => member.id === id))
+  return [...members, ...unseated]
+    .sort((a, b) => a.id - b.id)
+    .flatMap((member): Status[] => {
+      const status = asked.get(formatMember(member))?.status
+      if (status === undefined) return []
+      if (!unseated.includes(member)) {
+        const role = seats?.find(({ id }) => id === member.id)?.role
+        return [role === undefined ? status : { ...status, role }]
+      }
+      if (status.pid === undefined && !status.probe.answered) return []
+      return [{ ...status, role: status.replication?.appliedIndex === 0 ? 'outsider' : 'removed' }]
+    })
+}
+
+/** What a replica of another group says of writes, halts and rows is not about this one. */
+function unlessStranger<Status extends Replica>(
+  asked: Asked<Status>,
+  group: KnownGroup | undefined,
+): Asked<Status> {
+  const [answer] = withoutStrangers([answerOf(asked)], group)
+  if (answer?.isStranger !== true) return asked
+  const { member, status } = asked
+  const advice = group?.isWorking ? `. ${strangerAdvice(status.name)}` : ''
+  const reason = `${answer.problem}${advice}`
+  const probe = { ...status.probe, ready: false, reason }
+  return { member, status: { ...status, probe, replication: undefined } }
+}
+
+function answerOf({
+  member: { host, port },
+  status: { replication },
+}: Asked<Replica>): MemberAnswer {
+  const report = replication && parseReport(JSON.stringify(replication))
+  return { host, port, report, problem: '' }
 }
 
 const exitBits: Readonly<Record<Group, number>> = {

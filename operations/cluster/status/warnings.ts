@@ -6,17 +6,16 @@ import { groupBy } from '../../../common/group-by.ts'
 import { parseHostPort } from '../../../common/host-port.ts'
 import type { CertificateExpiry } from '../../../platform/observability/certificates.ts'
 import {
-  type BackupStatus,
   backupAgeMs,
+  type BackupStatus,
   type DiskStatus,
 } from '../../../replication/replica/watch/details.ts'
 import { reserveBytes } from '../../../replication/transfer/export-files.ts'
-import { type BackupsState, overdueAfterMs, readBackupsState } from './backups-state.ts'
 import { type Cluster, isOnNetwork, isOnOneMachine } from '../cluster.ts'
 import { formatAge, formatDuration, formatSize } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import { describeStale, type VariablesByProcess } from '../settings/stale.ts'
-import { damageWarnings } from './damage.ts'
+import { type BackupsState, overdueAfterMs, readBackupsState } from './backups-state.ts'
 import { dateWarnings } from './dates.ts'
 import { bucketWarnings } from './pictures.ts'
 import type { ProcessStatus, Warning } from './status.ts'
@@ -131,6 +130,30 @@ function lastBackupIn(processes: readonly ProcessStatus[]): BackupStatus | undef
     .flatMap(({ replication }) => (replication?.backup ? [replication] : []))
     .sort((a, b) => b.appliedIndex - a.appliedIndex)
   return newest?.backup
+}
+
+/** Names the replicas whose database is damaged, and what repairs each. */
+function damageWarnings(
+  processes: readonly ProcessStatus[],
+): (Warning & { readonly about: readonly ProcessStatus[] })[] {
+  return processes.flatMap((process) => {
+    const damage = process.replication?.damage
+    if (damage === undefined) return []
+    const found = `${process.name} is damaged: ${damage}`
+    return { kind: 'damage', found, advice: repairOf(process, processes), about: [process] }
+  })
+}
+
+function repairOf(damaged: ProcessStatus, processes: readonly ProcessStatus[]): string {
+  const { name, group } = damaged
+  const service = serviceOf(damaged)
+  const members = processes.filter((one) => serviceOf(one) === service)
+  if (members.every(({ replication }) => replication?.damage !== undefined)) {
+    return `no other member of ${service} is whole. Restore the last backup: docs/operating/backup.md`
+  }
+  const id = name.slice(service.length + 1)
+  const readmit = group === 'products' ? ` && ./agora members ${service} replace ${id}` : ''
+  return `replace its data with that of the others, on its machine: ./agora wipe ${name}${readmit}`
 }
 
 function ofAutomaticBackups(processes: readonly ProcessStatus[], { backups }: Situation): Found[] {

@@ -10,6 +10,7 @@ import { rm } from 'node:fs/promises'
 import { AppError } from '../../../common/errors.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 import { closing, closingAll } from '../../../platform/closing.ts'
+import { runbook } from '../../../replication/halt/halt.ts'
 import { dateIn } from '../../../replication/replica/status.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
@@ -23,9 +24,9 @@ import { readBackup } from '../../backup/read.ts'
 import { isSealed, unseal } from '../../backup/sealed/archive.ts'
 import { readKeyFile } from '../../backup/sealed/keys.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
+import { formatList } from '../../cluster/format.ts'
 import { type ReplicaGroup, replicaGroups } from '../../cluster/plan.ts'
 import { type Contents, readContents } from '../restore.ts'
-import { fillAdvice, formatSalvage, type GroupReport, type LedgerReport } from './report.ts'
 import { type Survey, surveyGroup, type Survivor } from './survivors.ts'
 
 export type SalvageOptions = {
@@ -36,6 +37,33 @@ export type SalvageOptions = {
   readonly json: boolean
 }
 
+type GroupReport = Omit<Survey, 'best' | 'loggedIndex'> & {
+  readonly group: string
+  /** The name of a member, or the path of an earlier backup. */
+  readonly source: string
+  /** How far the member had applied the log. Null for an earlier backup. */
+  readonly position: number | null
+  /** The moment of these rows, ISO 8601. For a member, it is group time. */
+  readonly asOf: string
+  /** Entries that only the logs of the survivors have. Nobody can tell whether they were agreed on. */
+  readonly unapplied: number
+  /** It has no account and no item. */
+  readonly isEmpty: boolean
+}
+
+type LedgerReport = {
+  readonly answers: boolean
+  /** How many payments are from the service, and how many from an earlier backup. */
+  readonly own: number
+  readonly filled: number
+}
+
+export type SalvageReport = {
+  readonly file: string
+  readonly groups: readonly GroupReport[]
+  readonly payments: LedgerReport
+}
+
 /** `plain` has the contents, and `path` is what the operator has named. */
 type Earlier = Contents & { readonly path: string; readonly plain: string }
 type Found = { readonly group: ReplicaGroup; readonly survey: Survey; readonly copy?: GroupCopy }
@@ -43,6 +71,8 @@ type Part = { readonly rows: GroupRows; readonly report: GroupReport }
 
 /** Group time moves in steps, and is not the clock that has dated the backup. */
 const clockMarginMs = 60_000
+
+const fillAdvice = 'add --fill-from and your latest backup'
 
 /** Throws UsageError, AppError, or the error of the file system. Then there is no file. */
 export async function salvage(
@@ -212,4 +242,70 @@ export function withEarlier(present: readonly ListedPayment[], before: readonly 
   })
   for (const payment of lost) all.set(payment.reference, payment)
   return { payments: [...all.values()], own: all.size - lost.length, filled: lost.length }
+}
+
+/** What a salvage has found, and what may be missing, for people. */
+export function formatSalvage({ file, groups, payments }: SalvageReport, summary: string): string {
+  const isHalted = ({ haltedAt }: GroupReport): boolean => haltedAt !== undefined
+  if (groups.some(isHalted) && groups.every((group) => isHalted(group) || group.takesWrites)) {
+    return [
+      `${file}: ${summary}.`,
+      '',
+      ...groups.map((one) => headlineOf(one) + (isHalted(one) ? ', where it has halted' : '')),
+      ...aboutLedger(payments),
+      '',
+      `Keep this file to be safe. You need no restore to end the halt: see ${runbook}`,
+    ].join('\n')
+  }
+  return [
+    `${file}: ${summary}.`,
+    '',
+    ...groups.flatMap((group) => [headlineOf(group), ...notesOn(group).map((note) => `  ${note}`)]),
+    ...aboutLedger(payments),
+    '',
+    'Keep the old disks until you have restored this file into a new marketplace.',
+    'The steps are in docs/reference/restore.md#restoring-by-hand',
+  ].join('\n')
+}
+
+function headlineOf({ group, source, position, asOf }: GroupReport): string {
+  const moment = position === null ? `of ${asOf}` : `at position ${position}, group time ${asOf}`
+  return `${group}: from ${source}, ${moment}`
+}
+
+function notesOn(report: GroupReport): string[] {
+  const { position, unapplied, silent, empty, diverged, removed, disputed } = report
+  const takesWrites = report.takesWrites && position !== null
+  const replicas = (names: readonly string[]): string => formatList('replica', names)
+  const notes = [
+    takesWrites
+      ? 'This group still takes writes. Only those from now on are missing, so stop the servers.'
+      : 'Whatever was written after that is missing, also if it was acknowledged.',
+    !takesWrites &&
+      unapplied > 0 &&
+      `Log entries that the survivors hold, but cannot confirm: ${unapplied}. They are left out.`,
+    !takesWrites &&
+      silent.length > 0 &&
+      `No answer from ${replicas(silent)}. If a disk is left there, start it and salvage again.`,
+    empty.length > 0 && `Not used, because the disk is empty: ${replicas(empty)}.`,
+    diverged.length > 0 && `Not used, because the rows have diverged: ${replicas(diverged)}.`,
+    removed.length > 0 && `No longer in the group: ${replicas(removed)}.`,
+    disputed.length > 0 && `The members differ in ${disputed.join(', ')}. Check these rows.`,
+    report.isEmpty &&
+      `IT HAS NO DATA. If it has lost all its disks, it has begun anew: ${fillAdvice}.`,
+  ]
+  return notes.filter((note) => note !== false)
+}
+
+function aboutLedger({ answers, own, filled }: LedgerReport): string[] {
+  const headline = `payments: ${own} from the payment service`
+  if (filled > 0 || !answers) {
+    const why = answers ? 'has lost payments' : 'does not answer'
+    return [
+      `${headline}, ${filled} from the earlier backup`,
+      `  The service ${why}. Payments and refunds after that backup may be missing.`,
+    ]
+  }
+  if (own > 0) return [headline]
+  return [headline, `  THE LEDGER IS EMPTY. If the service has lost its disk, ${fillAdvice}.`]
 }

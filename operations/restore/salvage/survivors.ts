@@ -1,18 +1,17 @@
 /** Finds the member of a group that has come furthest. It needs no majority. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
+import { AppError } from '../../../common/errors.ts'
+import { formatMember, type Member } from '../../../common/host-port.ts'
+import { type MemberId, quorumOf } from '../../../common/member.ts'
+import { nameOf } from '../../../replication/halt/halt.ts'
+import type { ReplicaStatus } from '../../../replication/replica/status.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { formatList } from '../../cluster/format.ts'
 import { presentMembers } from '../../cluster/groups/present.ts'
 import { planReplica, type ReplicaGroup } from '../../cluster/plan.ts'
 import { askReplica } from '../../cluster/status/status.ts'
-import { AppError } from '../../../common/errors.ts'
-import { formatMember, type Member } from '../../../common/host-port.ts'
-import { quorumOf } from '../../../common/member.ts'
-import { nameOf } from '../../../replication/halt/halt.ts'
-import type { ReplicaStatus } from '../../../replication/replica/status.ts'
-import { UsageError } from '../../../roles/cli/failures.ts'
-import { groupOfFirst, lineageOf } from './lineage.ts'
 
 export type Answer = {
   readonly name: string
@@ -125,24 +124,6 @@ export function surveyOf(answers: readonly Answer[]): Survey {
   }
 }
 
-/** Raft's names first. The sequencer counts from 0. */
-const details = z.object({
-  lastIndex: z.number().optional(),
-  commitIndex: z.number().optional(),
-  receivedUpTo: z.number().default(-1),
-  deliveredUpTo: z.number().default(-1),
-})
-
-function agreedIn({ protocolDetails }: ReplicaStatus): number {
-  const { commitIndex, deliveredUpTo } = details.parse(protocolDetails)
-  return commitIndex ?? deliveredUpTo + 1
-}
-
-function loggedIn({ protocolDetails }: ReplicaStatus): number {
-  const { lastIndex, receivedUpTo } = details.parse(protocolDetails)
-  return lastIndex ?? receivedUpTo + 1
-}
-
 /** Empty disks form a group of their own if they are started with a list that has only them. */
 function refuseTwoGroups(survivors: readonly Survivor[]): void {
   const related = groupOfFirst(survivors.map(({ status }) => status))
@@ -158,4 +139,99 @@ function refuseTwoGroups(survivors: readonly Survivor[]): void {
     `These are two different groups: ${one}, and ${other}. One was formed anew, from empty disks, or has only members that were removed. ` +
       'Stop its replicas with ./agora kill NAME, and repeat this command.',
   )
+}
+
+/** Those that are of one group with the first. */
+function groupOfFirst(all: readonly ReplicaStatus[]): ReplicaStatus[] {
+  const [first] = all
+  if (first === undefined) return []
+  const survivors = all.filter((one) => mayShareIdentity(first, one))
+  if (first.protocol === 'sequencer') return survivors.filter((one) => mayShareEpochs(first, one))
+  // Each change keeps a disk. A member that has missed many changes is linked through the others.
+  const own = [first]
+  for (const known of own) {
+    const { disks } = configurationOf(known)
+    const isLinked = (one: ReplicaStatus): boolean =>
+      configurationOf(one).disks.some((disk) => disks.includes(disk))
+    own.push(...survivors.filter((one) => !own.includes(one) && isLinked(one)))
+  }
+  return own
+}
+
+/** Until an identity is sealed, some members of its group may lack it. */
+function mayShareIdentity(...both: readonly [ReplicaStatus, ReplicaStatus]): boolean {
+  const [a, b] = both.map(({ protocolDetails }) => configurationDetails.parse(protocolDetails))
+  return a?.identity && b?.identity ? a.identity === b.identity : !a?.isSealed && !b?.isSealed
+}
+
+/** An epoch has one list of members. It takes no writes once it is over, and its log has ended. */
+function mayShareEpochs(one: ReplicaStatus, other: ReplicaStatus): boolean {
+  const [a, b] = [configurationOf(one), configurationOf(other)]
+  if (a.number === b.number) return String(a.ids) === String(b.ids)
+  const [earlier, later] = a.number < b.number ? [one, other] : [other, one]
+  return !earlier.writable && earlier.appliedIndex <= later.appliedIndex
+}
+
+type Lineage = {
+  /** Whether the latest configuration has no seat for this member. */
+  isRemoved(id: MemberId): boolean
+  /** Of the latest configuration. Undefined: no survivor tells. */
+  readonly voters: number | undefined
+}
+
+/**
+ * Tells from the survivors' configurations who was removed from their group. `survivors` must be of
+ * one group.
+ */
+function lineageOf(survivors: readonly ReplicaStatus[]): Lineage {
+  const [latest] = survivors.map(configurationOf).sort((a, b) => b.number - a.number)
+  return { isRemoved: (id) => latest?.ids?.includes(id) === false, voters: latest?.voters }
+}
+
+type Configuration = {
+  /** Rises with each change. */
+  readonly number: number
+  /** Undefined: the member does not tell. */
+  readonly ids: readonly unknown[] | undefined
+  readonly voters: number | undefined
+  readonly disks: readonly unknown[]
+}
+
+const configurationDetails = z.object({
+  configurationIndex: z.number().optional(),
+  epoch: z.number().optional(),
+  identity: z.string().nullish(),
+  isSealed: z.boolean().optional(),
+  configuration: z
+    .array(z.object({ id: z.number().optional(), role: z.string().optional(), disk: z.unknown() }))
+    .nullish(),
+})
+
+function configurationOf({ protocolDetails, madeWith }: ReplicaStatus): Configuration {
+  const { configurationIndex, epoch, configuration } = configurationDetails.parse(protocolDetails)
+  const ids = configuration?.flatMap(({ id }) => id ?? []) ?? madeWith?.members ?? []
+  return {
+    number: configurationIndex ?? epoch ?? 0,
+    ids: ids.length === 0 ? undefined : ids,
+    voters: configuration?.filter(({ role = 'voter' }) => role === 'voter').length,
+    disks: configuration?.map(({ disk }) => disk) ?? [],
+  }
+}
+
+/** Raft's names first. The sequencer counts from 0. */
+const logDetails = z.object({
+  lastIndex: z.number().optional(),
+  commitIndex: z.number().optional(),
+  receivedUpTo: z.number().default(-1),
+  deliveredUpTo: z.number().default(-1),
+})
+
+function agreedIn({ protocolDetails }: ReplicaStatus): number {
+  const { commitIndex, deliveredUpTo } = logDetails.parse(protocolDetails)
+  return commitIndex ?? deliveredUpTo + 1
+}
+
+function loggedIn({ protocolDetails }: ReplicaStatus): number {
+  const { lastIndex, receivedUpTo } = logDetails.parse(protocolDetails)
+  return lastIndex ?? receivedUpTo + 1
 }

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { operatorCluster } from '../../../operations/cluster/cluster.ts'
 import { withHome } from '../../../operations/cluster/consortium/home.ts'
-import { statements } from '../../../operations/audit/partners.ts'
+import { statements } from '../../../operations/audit/audit.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { folderOnDisk } from '../../runner/scratch.ts'
 import { browser } from '../../system/pages/chromium.ts'

@@ -5,7 +5,7 @@ import { cpSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs
 import { createServer } from 'node:net'
 import { basename, join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { readSaved } from '../../../operations/cluster/notices/memory-file.ts'
+import { readSaved } from '../../../operations/cluster/notices/duty.ts'
 import { type Mailbox, openMailbox } from '../../../integrations/mail/testing/mail-server.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'

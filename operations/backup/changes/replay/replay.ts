@@ -1,5 +1,7 @@
 /** Loads a backup into temporary databases, applies the collected changes, and writes a new backup. */
 import { hash } from 'node:crypto'
+import type { Client } from 'pg'
+import { to as copyTo } from 'pg-copy-streams'
 import { refuseNewer } from '../../../../common/newer-data.ts'
 import type { ListedPayment } from '../../../../payment-soap/ledger-copy.ts'
 import { isRestorable } from '../../../../replication/state-machine/restore.ts'
@@ -7,11 +9,11 @@ import { stateVersion } from '../../../../replication/state-machine/versions.ts'
 import { UsageError } from '../../../../roles/cli/failures.ts'
 import { writeGroups } from '../../backup.ts'
 import { type BackupWriter, type Header, type RowsLine, stateVersionOf } from '../../file.ts'
+import { linesOf, rowOf } from '../../lines.ts'
 import { inBatches } from '../../payments.ts'
 import { readBackup } from '../../read.ts'
 import type { Reached } from './follow.ts'
 import { GroupReplay } from './group.ts'
-import { LedgerReplay } from './ledger.ts'
 import type { Scratch } from './scratch.ts'
 import type { Spool } from './spool.ts'
 
@@ -101,4 +103,44 @@ async function write({ groups, ledger }: Parts, writer: BackupWriter, job: Job):
     positions,
   })
   for await (const payments of inBatches(ledger.payments())) await writer.write({ payments })
+}
+
+const tableSql = `
+  CREATE UNLOGGED TABLE payments (
+    reference text COLLATE "C" PRIMARY KEY,
+    place     bigint GENERATED ALWAYS AS IDENTITY,
+    payment   text NOT NULL
+  )`
+
+const putSql = `
+  INSERT INTO payments (reference, payment) SELECT * FROM unnest($1::text[], $2::text[])
+  ON CONFLICT (reference) DO UPDATE SET payment = excluded.payment`
+
+/** The payments in a temporary database: the latest state of each, in the order of their first. */
+class LedgerReplay {
+  readonly #client: Client
+
+  private constructor(client: Client) {
+    this.#client = client
+  }
+
+  static async open(client: Client): Promise<LedgerReplay> {
+    await client.query(tableSql)
+    return new LedgerReplay(client)
+  }
+
+  /** Each replaces an earlier one with its reference, and keeps that one's place. */
+  async put(payments: readonly ListedPayment[]): Promise<void> {
+    // One statement cannot write a row twice. As JSON, any reference is a text that can be stored.
+    const latest = new Map(payments.map((payment) => [JSON.stringify(payment.reference), payment]))
+    const texts = [...latest.values()].map((payment) => JSON.stringify(payment))
+    await this.#client.query(putSql, [[...latest.keys()], texts])
+  }
+
+  async *payments(): AsyncGenerator<ListedPayment> {
+    const copy = copyTo('COPY (SELECT payment FROM payments ORDER BY place) TO STDOUT')
+    for await (const line of linesOf(this.#client.query(copy))) {
+      yield JSON.parse(String(rowOf(line)[0]))
+    }
+  }
 }

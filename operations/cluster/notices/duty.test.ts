@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { NewerData } from '../../../common/newer-data.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { noMemory, QUIET_MS } from './decide.ts'
-import { readSaved, writeSaved } from './memory-file.ts'
+import { readSaved, writeSaved } from './duty.ts'
 
 const to = 'ann@example.com'
 

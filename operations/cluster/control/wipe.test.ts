@@ -13,7 +13,7 @@ import {
 } from '../../../replication/operator/report.fixture.ts'
 import { sequencerGroupStatus } from '../../../replication/operator/sequencer-status.ts'
 import { raftGroupStatus } from '../../../replication/operator/raft-status.ts'
-import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe-check.ts'
+import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe.ts'
 
 describe('the disk of a products member', () => {
   const healthy: FakeGroup = {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { RestoreTarget } from '../../replication/backup/service.ts'
 import { stateVersion as present } from '../../replication/state-machine/versions.ts'
 import type { Header } from '../backup/file.ts'
-import { requireFit } from './fit.ts'
+import { requireFit } from './restore.ts'
 
 const itemsWith = (column: string) => [{ name: 'items', columns: [{ name: column, type: 'text' }] }]
 

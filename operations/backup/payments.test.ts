@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { innerObjects } from './json-objects.ts'
+import { innerObjects } from './payments.ts'
 
 function read(text: string, chunkBytes: number): Promise<unknown[]> {
   const bytes = Buffer.from(text)

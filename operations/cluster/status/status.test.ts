@@ -1,14 +1,13 @@
 import { expect, it } from 'vitest'
 import type { Member } from '../../../common/host-port.ts'
+import type { MemberAnswer } from '../../../replication/operator/report.ts'
 import {
   answersInEpoch,
   customersAnswer,
   customersMembers,
 } from '../../../replication/operator/report.fixture.ts'
-import type { MemberAnswer } from '../../../replication/operator/report.ts'
-import { readGroup } from './group-status.ts'
 import { groupProblems } from './problems.ts'
-import type { ProcessStatus } from './status.ts'
+import { type ProcessStatus, readGroup } from './status.ts'
 
 const listed = customersMembers(3)
 

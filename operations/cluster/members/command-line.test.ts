@@ -1,6 +1,6 @@
 import { Command } from 'commander'
 import { afterEach, expect, it, vi } from 'vitest'
-import { addUnsupportedCommands } from './unsupported.ts'
+import { addUnsupportedCommands } from './command-line.ts'
 
 afterEach(() => {
   vi.restoreAllMocks()
