@@ -23,7 +23,7 @@ import {
   howToCheckRules,
   rulesProblems,
   withInvalidRules,
-} from '../cluster/preflight/rules-file.ts'
+} from '../cluster/preflight/buyer-server.ts'
 import { groupsSetBack } from '../cluster/status/dates.ts'
 import { describeProcess } from '../cluster/status/format-status.ts'
 import { haltedGroups } from '../cluster/status/halts.ts'

@@ -22,7 +22,7 @@ import { portProblems } from '../../../operations/cluster/preflight/ports.ts'
 import {
   mailServerProblems,
   rulesProblems,
-} from '../../../operations/cluster/preflight/rules-file.ts'
+} from '../../../operations/cluster/preflight/buyer-server.ts'
 import { bucketProblems } from '../../../operations/cluster/preflight/settings-check.ts'
 import { runningParts } from '../../../operations/cluster/processes/running.ts'
 import { checkCertificates } from '../../../operations/doctor/certificates.ts'

@@ -64,7 +64,7 @@ async function restart(
   { dataDir, rolling, wipe: isWiped, timeout, confirm }: RestartFlags,
 ): Promise<number> {
   if (target?.startsWith('buyer') ?? rolling) {
-    const { whyNoRestart } = await import('../preflight/rules-file.ts')
+    const { whyNoRestart } = await import('../preflight/buyer-server.ts')
     const { staleSettings } = await import('../settings/stale.ts')
     const cluster = plannedCluster(dataDir)
     const problem = await whyNoRestart(cluster, target, staleSettings(cluster.directory))

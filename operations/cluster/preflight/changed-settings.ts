@@ -12,7 +12,7 @@ import { differences } from '../settings/record.ts'
 import { databaseProblems } from './database-problems.ts'
 import { nodeProblems } from './node-options.ts'
 import { onThisMachine } from './ports.ts'
-import { mailServerProblems, rulesProblems } from './rules-file.ts'
+import { mailServerProblems, rulesProblems } from './buyer-server.ts'
 import { bucketProblems } from './settings-check.ts'
 
 type Fixed = {
