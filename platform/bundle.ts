@@ -9,6 +9,8 @@ import type { Script } from 'node:vm'
 const fs = process.getBuiltinModule('fs')
 const { dirname } = process.getBuiltinModule('path')
 const { crc32 } = process.getBuiltinModule('zlib')
+const load = process.getBuiltinModule('module').createRequire(import.meta.url)
+const { exitIfNodeIsTooOld }: typeof import('#node-version') = load('#node-version')
 
 /**
  * A server has answered its first requests by then. Saving stops a process for a moment, so those
@@ -16,9 +18,6 @@ const { crc32 } = process.getBuiltinModule('zlib')
  */
 const warmAfterMs = 15_000 + 30_000 * Math.random()
 const checksumBytes = 4
-
-/** As `engines` in package.json. */
-export const nodeMin = 26
 
 type Cache = { readonly path: string; readonly sourceChecksum: number }
 
@@ -28,10 +27,7 @@ type Program = (meta: ImportMeta, importModule: (name: string) => unknown) => Pr
 /** `meta` is that of the file NAME.js. The code is in NAME.bundle.cjs. */
 export async function runBundle(meta: ImportMeta): Promise<void> {
   // A supervisor that has outlasted an upgrade starts this with the Node.js that it has.
-  if (Number.parseInt(process.versions.node, 10) < nodeMin) {
-    fs.writeSync(2, `Agora needs Node ${nodeMin} or newer. This is ${process.versions.node}.\n`)
-    process.exit(1)
-  }
+  exitIfNodeIsTooOld()
   const filename = meta.filename.replace(/js$/, 'bundle.cjs')
   const source = fs.readFileSync(filename)
   const sourceChecksum = crc32(source)

@@ -3,13 +3,12 @@
 // It is not in dist/: without it, `npx agora` would look for a package of this name in the registry.
 import { existsSync } from 'node:fs'
 import process from 'node:process'
+import { exitIfNodeIsTooOld } from './node-version.cjs'
 
 const main = new URL('../dist/launcher/main.js', import.meta.url)
 
-if (Number.parseInt(process.versions.node, 10) < 26) {
-  console.error(`Agora needs Node 26 or newer. This is ${process.versions.node}.`)
-  process.exitCode = 1
-} else if (!existsSync(main)) {
+exitIfNodeIsTooOld()
+if (!existsSync(main)) {
   console.error(
     'Agora was not built: install it again without --ignore-scripts, or from a tarball.',
   )

@@ -20,11 +20,9 @@ import {
 import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { exitIfNodeIsTooOld } from './node-version.cjs'
 
-if (Number.parseInt(process.versions.node, 10) < 26) {
-  console.error(`Agora needs Node 26 or newer. This is ${process.versions.node}.`)
-  process.exit(1)
-}
+exitIfNodeIsTooOld()
 // With the umask 000 of some services, everybody could change the programs.
 process.umask(process.umask() | 0o002)
 // Older versions do not have import.meta.dirname.

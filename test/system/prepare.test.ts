@@ -64,7 +64,9 @@ const log = (): string => (existsSync(at('log')) ? readFileSync(at('log'), 'utf8
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'agora-prepare-'))
   for (const folder of ['scripts', 'bin']) mkdirSync(at(folder))
-  cpSync(assetPath('scripts/prepare.mjs'), at('scripts/prepare.mjs'))
+  for (const name of ['package.json', 'scripts/prepare.mjs', 'scripts/node-version.cjs']) {
+    cpSync(assetPath(name), at(name))
+  }
   for (const step of ['generate-proto-types', 'bundle'])
     writeFileSync(at(`scripts/${step}.mjs`), '')
   writeFileSync(at('scripts/package.mjs'), pack)

@@ -34,12 +34,12 @@ it('a newer one is not replaced by this version', () => {
 it('a supervisor on an older Node.js must stop first', needs(linux, program('gcc')), async () => {
   const oldNode = join(temporaryFolder(), 'node')
   const input = `#include <stdio.h>
-    int main(int count, char **words) { return count > 1 ? puts("v24.1.0") : getchar(); }`
+    int main(int count, char **words) { return count > 1 ? puts("v26.12.0") : getchar(); }`
   execFileSync('gcc', ['-x', 'c', '-o', oldNode, '-'], { input })
   const supervisor = spawn(oldNode)
   onTestFinished(() => void supervisor.kill())
   await once(supervisor, 'spawn')
-  expect(nodeObstacle(supervisor.pid ?? 0, 'stop, start')).toMatch(/Node 24.*\n.*: stop, start\.$/)
+  expect(nodeObstacle(supervisor.pid ?? 0, 'stop, start')).toMatch(/26.12.0.*\n.*: stop, start\.$/)
   expect(nodeObstacle(process.pid, 'stop, start')).toBeUndefined()
 })
 

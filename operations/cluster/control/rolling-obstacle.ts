@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { statSync } from 'node:fs'
 import { connect } from 'node:http2'
+import { isTooOld, nodeMin } from '#node-version'
 import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
-import { nodeMin } from '../../../platform/bundle.ts'
 import { oldestRolling, stateVersion } from '../../../replication/state-machine/versions.ts'
 import type { ClusterConfig } from '../config.ts'
 import { withPresentMembers } from '../groups/present.ts'
@@ -44,9 +44,9 @@ export function nodeObstacle(supervisor: number, stopAndStart: string): string |
   const { uid } = statSync(`/proc/${supervisor}`, { throwIfNoEntry: false }) ?? {}
   if (uid === undefined || uid !== process.getuid?.()) return undefined
   const { stdout } = spawnSync(`/proc/${supervisor}/exe`, ['--version'], { encoding: 'utf8' })
-  const major = Number(/^v(\d+)/.exec(stdout ?? '')?.[1])
-  if (!(major < nodeMin)) return undefined
-  return `The marketplace runs on Node ${major}, and this Agora needs ${nodeMin}. Nothing was restarted.
+  const version = /^v([\d.]+)/.exec(stdout ?? '')?.[1]
+  if (version === undefined || !isTooOld(version)) return undefined
+  return `The marketplace runs on Node ${version}, and this Agora needs ${nodeMin}. Nothing was restarted.
 A process that ends cannot start again, so stop and start it now; all data is kept: ${stopAndStart}.`
 }
 
