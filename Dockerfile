@@ -1,6 +1,6 @@
 # The demo in one container. See compose.yaml and docs/operating/container.md.
 # The embedded PostgreSQL needs glibc, so Alpine will not do.
-FROM node:26-bookworm-slim
+FROM node:26-trixie-slim
 
 # A new volume gets the owner of the folder at which it is mounted.
 RUN install -d -o node -g node /app /data
