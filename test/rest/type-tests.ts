@@ -5,7 +5,7 @@
 import { expectTypeOf } from 'vitest'
 import { z } from 'zod'
 import * as cart from '../../buyer/api/operations/cart.ts'
-import { officeCalls } from '../../office/api/calls.ts'
+import type { OfficeClient } from '../../office/api/client.ts'
 import { operationsOf } from '../../office/api/operations/define.ts'
 import * as items from '../../office/api/operations/items.ts'
 import type { Routes } from '../../office/server/routes.ts'
@@ -72,7 +72,7 @@ export function officeHandlers(route: Routes, changed: AnswerOf<typeof items.hid
   route(items.hideItem, async () => undefined)
 }
 
-export async function clients(api: ApiClient) {
+export async function clients(api: ApiClient, { call: office }: OfficeClient) {
   const { call } = typedCalls<typeof orders & typeof shared & typeof cart>(api)
   const params = { id: 7 }
   const shipped = await call('POST /v1/orders/{id}/shipments', { params, body: { carrier: 'UPS' } })
@@ -98,7 +98,6 @@ export async function clients(api: ApiClient) {
   // @ts-expect-error An unknown filter.
   await call('GET /v1/orders', { query: { limit: 5, status: 'open' } })
 
-  const { call: office } = officeCalls<typeof items>(api)
   await office('POST /v1/items/{id}/hide', { params: { id: '3-1' }, body: { reason: 'Forged' } })
   // @ts-expect-error The reason is missing.
   await office('POST /v1/items/{id}/hide', { params: { id: '3-1' }, body: { note: 'Forged' } })

@@ -4,7 +4,7 @@ import type { ActionBody } from '../../office/api/bodies.ts'
 import { Badge, Empty } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { capitalized, timeText } from '../kit/words.ts'
-import { office } from './office.ts'
+import { call } from './office.ts'
 import { Entry, List, Words } from './parts/layout.tsx'
 import { Party } from './parts/links.tsx'
 
@@ -13,7 +13,7 @@ export function AuditLogPage() {
     <>
       <Heading title="Activity log" />
       <List
-        load={() => office.listActions({ limit: 50 })}
+        load={() => call('GET /v1/actions', { query: { limit: 50 } })}
         row={actionRow}
         empty={
           <Empty icon={ScrollText} title="No activity yet">

@@ -10,6 +10,9 @@ import { loadWithheldPicturesAs } from '../kit/withheld.ts'
 export const office = createOfficeClient(clientOptions)
 loadWithheldPicturesAs(office)
 
+/** Calls an operation by its route. The compiler checks the call against its declaration. */
+export const { call } = office
+
 export const site = readSettings<OfficeSettings>()
 
 export const categoryNames = signal(site.categoryNames)

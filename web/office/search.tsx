@@ -11,7 +11,7 @@ import { Loaded } from '../kit/loading.tsx'
 import { isolated } from '../kit/words.ts'
 import { accountRow } from './accounts/list.tsx'
 import { itemRow } from './items/list.tsx'
-import { office } from './office.ts'
+import { call } from './office.ts'
 import { Card, Missing } from './parts/layout.tsx'
 import { payoutRow } from './payouts/rows.tsx'
 import { orderRow, purchaseRow } from './sales/lists.tsx'
@@ -80,13 +80,18 @@ async function findPayouts(sought: string): Promise<readonly ManagedPayoutBody[]
   const id = sought.toUpperCase()
   const key = runIdPattern.test(id) ? { runId: id } : parsePayoutId(id)
   // Any word of ten letters looks like a run, and must be found without the ledger, too.
-  return (key && (await office.listPayouts(key).catch(() => undefined)))?.items ?? []
+  return (
+    (key && (await call('GET /v1/payouts', { query: key }).catch(() => undefined)))?.items ?? []
+  )
 }
 
 function Results({ sought }: { readonly sought: string }) {
   const found = useView(sought, async () => {
     const text = sought.replace(/^(?:order +#?|#)(\d+)$/i, '$1')
-    const [others, payouts] = await Promise.all([office.find(text), findPayouts(sought)])
+    const [others, payouts] = await Promise.all([
+      call('GET /v1/search', { query: { text } }),
+      findPayouts(sought),
+    ])
     return { ...others, payouts }
   })
   return <Loaded from={found}>{(value) => <Found {...value} />}</Loaded>

@@ -21,7 +21,7 @@ function overview(days: 30 | 365): Page {
   return {
     title: `first page, ${days} days`,
     async read(office) {
-      const { total, missing } = await office.overview({ days })
+      const { total, missing } = await office.call('GET /v1/overview', { query: { days } })
       return total.purchases > 0 && missing.length === 0
     },
   }
@@ -31,7 +31,9 @@ function search(what: string, textOf: (history: History) => string, finds = true
   return {
     title: `find ${what}`,
     async read(office, history) {
-      const { missing, ...found } = await office.find(textOf(history))
+      const { missing, ...found } = await office.call('GET /v1/search', {
+        query: { text: textOf(history) },
+      })
       return missing.length === 0 && Object.values(found).flat().length > 0 === finds
     },
   }
@@ -41,7 +43,9 @@ function account(role: 'seller' | 'buyer'): Page {
   return {
     title: `a ${role}`,
     async read(office, history) {
-      const { orders, missing } = await office.getAccount({ role, id: history[`${role}Id`] })
+      const { orders, missing } = await office.call('GET /v1/accounts/{role}/{id}', {
+        params: { role, id: history[`${role}Id`] },
+      })
       return orders.items.length > 0 && missing.length === 0
     },
   }
@@ -68,44 +72,60 @@ export const pages: readonly Page[] = [
   search('an e-mail address', ({ buyerId }) => `buyer-${buyerId}@mail.example`),
   search('a purchase', ({ purchaseId }) => purchaseId),
   ...callerSearches.map((one) => search(...one)),
-  list('buyers', PAGE_ENTRIES, (office) => office.listAccounts({ role: 'buyer' })),
+  list('buyers', PAGE_ENTRIES, (office) =>
+    office.call('GET /v1/accounts', { query: { role: 'buyer' } }),
+  ),
   list('suspended buyers', PAGE_ENTRIES, (office) =>
-    office.listAccounts({ role: 'buyer', which: 'suspended' }),
+    office.call('GET /v1/accounts', { query: { role: 'buyer', which: 'suspended' } }),
   ),
   list('sellers who wait', PAGE_ENTRIES, (office) =>
-    office.listAccounts({ role: 'seller', which: 'unapproved' }),
+    office.call('GET /v1/accounts', { query: { role: 'seller', which: 'unapproved' } }),
   ),
   account('buyer'),
   account('seller'),
-  list('items', PAGE_ENTRIES, (office) => office.listItems()),
-  list('hidden items', PAGE_ENTRIES, (office) => office.listItems({ which: 'hidden' })),
-  list('reports', 1, (office) => office.listReports()),
+  list('items', PAGE_ENTRIES, (office) => office.call('GET /v1/items')),
+  list('hidden items', PAGE_ENTRIES, (office) =>
+    office.call('GET /v1/items', { query: { which: 'hidden' } }),
+  ),
+  list('reports', 1, (office) => office.call('GET /v1/reports')),
   {
     title: 'an item',
-    read: async (office, { itemId }) => (await office.getItem(itemId)).reports.items.length === 1,
+    read: async (office, { itemId }) =>
+      (await office.call('GET /v1/items/{id}', { params: { id: itemId } })).reports.items.length ===
+      1,
   },
-  list('purchases', PAGE_ENTRIES, (office) => office.listPurchases()),
-  list('screened purchases', PAGE_ENTRIES, (office) => office.listPurchases({ which: 'screened' })),
-  list('reviews', PAGE_ENTRIES, (office) => office.listPurchases({ which: 'review' })),
+  list('purchases', PAGE_ENTRIES, (office) => office.call('GET /v1/purchases')),
+  list('screened purchases', PAGE_ENTRIES, (office) =>
+    office.call('GET /v1/purchases', { query: { which: 'screened' } }),
+  ),
+  list('reviews', PAGE_ENTRIES, (office) =>
+    office.call('GET /v1/purchases', { query: { which: 'review' } }),
+  ),
   {
     title: 'a purchase',
     async read(office, { purchaseId }) {
-      const { orders, missing } = await office.getPurchase(purchaseId)
+      const { orders, missing } = await office.call('GET /v1/purchases/{id}', {
+        params: { id: purchaseId },
+      })
       return orders.length === 1 && missing.length === 0
     },
   },
-  list('orders', PAGE_ENTRIES, (office) => office.listOrders()),
+  list('orders', PAGE_ENTRIES, (office) => office.call('GET /v1/orders')),
   {
     title: 'an order',
-    read: async (office, { orderId }) => (await office.getOrder(orderId)).buyer !== null,
+    read: async (office, { orderId }) =>
+      (await office.call('GET /v1/orders/{id}', { params: { id: orderId } })).buyer !== null,
   },
-  list('the record', PAGE_ENTRIES, (office) => office.listActions()),
+  list('the record', PAGE_ENTRIES, (office) => office.call('GET /v1/actions')),
   {
     title: 'mail',
     async read(office) {
-      const [due] = await Promise.all([office.listDueMails(), office.listOutbox()])
+      const [due] = await Promise.all([office.call('GET /v1/mails'), office.call('GET /v1/outbox')])
       return due.missing.length === 0
     },
   },
-  { title: 'settings', read: async (office) => (await office.getSettings()).name !== '' },
+  {
+    title: 'settings',
+    read: async (office) => (await office.call('GET /v1/settings')).name !== '',
+  },
 ]

@@ -1,5 +1,6 @@
 /** Who gets into the office. */
 import { expect, it } from 'vitest'
+import { slow } from '../../../office/api/client.ts'
 import { needs, wholeLoopback } from '../../../platform/testing/needs.ts'
 import { password } from '../../../operations/demo/people.ts'
 import { newToken } from '../../../roles/server/sessions.ts'
@@ -71,12 +72,12 @@ export function accessRules(market: () => OfficeMarket): void {
         .replace(/\{\w+\}/, 'terms')
     const state = () =>
       Promise.all([
-        first.listActions(),
-        first.listOperators(),
-        first.getSettings(),
-        first.getOwnLine(),
-        first.getAccount({ role: 'seller', id: sellerId }),
-        first.getAccount({ role: 'buyer', id: buyerId }),
+        first.call('GET /v1/actions'),
+        first.call('GET /v1/operators'),
+        first.call('GET /v1/settings'),
+        first.call('GET /v1/line'),
+        first.call('GET /v1/accounts/{role}/{id}', { params: { role: 'seller', id: sellerId } }),
+        first.call('GET /v1/accounts/{role}/{id}', { params: { role: 'buyer', id: buyerId } }),
       ])
     const before = await state()
 
@@ -121,7 +122,7 @@ export function accessRules(market: () => OfficeMarket): void {
     const { text } = await send({ method: 'GET', url })
     expect(text).toContain(`"hasOperators":true,"shopUrl":"${report.buyers[0]}"`)
     expect(text).not.toContain('key=')
-    expect(await first.links()).toEqual({ clusterPage })
+    expect(await first.call('GET /v1/links')).toEqual({ clusterPage })
   })
 
   it(
@@ -151,12 +152,16 @@ export function accessRules(market: () => OfficeMarket): void {
   it('operators add and remove each other, and change their own passwords [X9]', async () => {
     const { first, offices } = market()
     const username = uniqueName('o')
-    expect(await codeOf(first.addOperator({ username, password: 'short' }))).toBe(
-      'INVALID_ARGUMENT',
-    )
-    await first.addOperator({ username, password })
+    expect(
+      await codeOf(
+        first.call('POST /v1/operators', { ...slow, body: { username, password: 'short' } }),
+      ),
+    ).toBe('INVALID_ARGUMENT')
+    await first.call('POST /v1/operators', { ...slow, body: { username, password } })
     const again = { username: username.toUpperCase(), password }
-    expect(await codeOf(first.addOperator(again))).toBe('USERNAME_TAKEN')
+    expect(await codeOf(first.call('POST /v1/operators', { ...slow, body: again }))).toBe(
+      'USERNAME_TAKEN',
+    )
     const [own, other] = [clientOf(offices[0]), clientOf(offices[1])]
     for (const client of [own, other]) await client.login({ username, password })
 
@@ -164,20 +169,29 @@ export function accessRules(market: () => OfficeMarket): void {
     const wrong = { ...change, currentPassword: 'not this one' }
     // Three failures stay below the limit only if each counts once, and no repeat counts.
     for (const refused of [wrong, wrong, { ...wrong, newPassword: password }]) {
-      expect(await codeOf(own.changePassword(refused))).toBe('WRONG_PASSWORD')
+      expect(await codeOf(own.call('POST /v1/me/password', { ...slow, body: refused }))).toBe(
+        'WRONG_PASSWORD',
+      )
     }
-    for (const _ of [1, 2]) await own.changePassword(change, { idempotencyKey: 'once' })
-    expect(await codeOf(other.me())).toBe('UNAUTHENTICATED')
+    for (const _ of [1, 2])
+      await own.call('POST /v1/me/password', { ...slow, body: change, idempotencyKey: 'once' })
+    expect(await codeOf(other.call('GET /v1/me'))).toBe('UNAUTHENTICATED')
     await other.login({ username, password: change.newPassword })
     const { token } = other
     await other.logout()
     other.token = token
-    expect(await codeOf(other.me())).toBe('UNAUTHENTICATED')
+    expect(await codeOf(other.call('GET /v1/me'))).toBe('UNAUTHENTICATED')
 
-    expect(await codeOf(own.removeOperator(username.toUpperCase()))).toBe('FORBIDDEN')
-    await first.removeOperator(username)
-    expect(await codeOf(own.me())).toBe('UNAUTHENTICATED')
-    const { items } = await first.listActions()
+    expect(
+      await codeOf(
+        own.call('DELETE /v1/operators/{username}', {
+          params: { username: username.toUpperCase() },
+        }),
+      ),
+    ).toBe('FORBIDDEN')
+    await first.call('DELETE /v1/operators/{username}', { params: { username } })
+    expect(await codeOf(own.call('GET /v1/me'))).toBe('UNAUTHENTICATED')
+    const { items } = await first.call('GET /v1/actions')
     expect(items.map(({ operator, action, subject }) => [operator, action, subject])).toEqual([
       ['olga', 'remove operator', `operator ${username}`],
       [username, 'set password', `operator ${username}`],

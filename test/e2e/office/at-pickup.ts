@@ -16,7 +16,10 @@ export function atPickupRules(market: () => OfficeMarket): void {
   async function bakery(takesPayment: boolean) {
     const [shop, { client: buyer }] = await Promise.all([newShop(market()), newShopper(market())])
     const { client: seller, name } = shop
-    await market().first.setCommission((await seller.me()).id, 10)
+    await market().first.call('PUT /v1/balances/{id}/commission', {
+      params: { id: (await seller.me()).id },
+      body: { percent: 10 },
+    })
     const place = { address: 'Mill Lane', takesPayment }
     const { pickup } = await seller.setShipping({ zones: [], pickup: [place] })
     const loaf = await offer(seller, { price: usd(400), quantity: 100 })
@@ -42,7 +45,7 @@ export function atPickupRules(market: () => OfficeMarket): void {
 
   it('is paid at the hand-over, and the seller settles the commission [J31, J32, J34]', async () => {
     const { seller, buyer, name, cartOf } = await bakery(true)
-    const overview = async () => (await market().first.overview()).total
+    const overview = async () => (await market().first.call('GET /v1/overview')).total
     const before = await overview()
     expect(await buyer.buy(await cartOf(3), 'at pickup')).toMatchObject({ paysAtPickup: true })
     const [{ id = 0, lines = [] } = {}] = (await seller.listOrders()).items

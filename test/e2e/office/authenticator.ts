@@ -1,6 +1,6 @@
 /** An operator's authenticator app. */
 import { TOTP } from 'otpauth'
-import type { OfficeClient } from '../../../office/api/client.ts'
+import { type OfficeClient, slow } from '../../../office/api/client.ts'
 
 /** An office takes the code of the next step, too. So tests get a second one without waiting. */
 export function codesOf(secret: string) {
@@ -12,8 +12,11 @@ export function codesOf(secret: string) {
 
 /** Uses up the code `first`. */
 export async function turnOnCodes(client: OfficeClient, password: string) {
-  const { totpSecret } = await client.newTotpSecret()
+  const { totpSecret } = await client.call('POST /v1/me/totp/secret')
   const codes = codesOf(totpSecret)
-  await client.turnOnTotp({ password, totpSecret, totpCode: codes.first })
+  await client.call('POST /v1/me/totp/on', {
+    ...slow,
+    body: { password, totpSecret, totpCode: codes.first },
+  })
   return codes
 }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { usualRules } from '../../../buyer/config.ts'
 import { thumbnailUrl } from '../../../common/pictures.ts'
+import { slow } from '../../../office/api/client.ts'
 import { goodCard, lamp } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { plainPicture } from '../../picture-server.ts'
@@ -30,14 +31,25 @@ export function heldRules(market: () => OfficeMarket): void {
     await shopper.deliverTo(inUs)
     const waiting = await client.startPurchase(await client.cart(), goodCard)
     const { id } = waiting
-    expect((await first.getPurchase(id)).purchase).toMatchObject({
-      screening: { why: expect.stringMatching(/^Your rule "my rule" .* 1 purchase with 1 card\./) },
-      hold: { address: inUs, pickup: [], offSale: [], missing: [] },
-    })
+    expect((await first.call('GET /v1/purchases/{id}', { params: { id } })).purchase).toMatchObject(
+      {
+        screening: {
+          why: expect.stringMatching(/^Your rule "my rule" .* 1 purchase with 1 card\./),
+        },
+        hold: { address: inUs, pickup: [], offSale: [], missing: [] },
+      },
+    )
 
-    await first.hideItem(itemId, { reason })
-    await first.suspendAccount({ role: 'seller', id: (await shop.client.me()).id }, { reason })
-    const { items } = await first.listPurchases({ which: 'review' })
+    await first.call('POST /v1/items/{id}/hide', {
+      ...slow,
+      params: { id: itemId },
+      body: { reason },
+    })
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', {
+      params: { role: 'seller', id: (await shop.client.me()).id },
+      body: { reason },
+    })
+    const { items } = await first.call('GET /v1/purchases', { query: { which: 'review' } })
     expect(items.find((one) => one.id === id)?.hold?.offSale).toEqual([
       { itemId, by: 'item', text: expect.stringContaining(`is hidden: ${reason}`) },
       { itemId, by: 'seller', text: expect.stringContaining(`is suspended: ${reason}`) },
@@ -46,7 +58,11 @@ export function heldRules(market: () => OfficeMarket): void {
       expect(text).toMatch(new RegExp(`Your rule.*${inUs.line1}.*is hidden.*is suspended`, 's'))
     }
 
-    expect(await codeOf(first.decideReview(id, { approve: true }))).toBe('ILLEGAL_TRANSITION')
+    expect(
+      await codeOf(
+        first.call('POST /v1/purchases/{id}/review', { params: { id }, body: { approve: true } }),
+      ),
+    ).toBe('ILLEGAL_TRANSITION')
     expect(await run('screening', 'approve', id)).toMatchObject(refused(5, '--anyway'))
     expect((await paymentOf(market(), id))?.status).toBe('AUTHORIZED')
     await said('screening', 'approve', id, '--anyway')
@@ -61,16 +77,26 @@ export function heldRules(market: () => OfficeMarket): void {
     await buyer.addToCart(shop.itemId, 2)
     const cart = await buyer.setDelivery({ pickup: pickup.map(({ storeId }) => storeId) })
     const waiting = await buyer.startPurchase(cart, goodCard)
-    expect((await first.getPurchase(waiting.id)).purchase.hold).toMatchObject({
+    expect(
+      (await first.call('GET /v1/purchases/{id}', { params: { id: waiting.id } })).purchase.hold,
+    ).toMatchObject({
       address: null,
       pickup: [{ name: place.address, where: place.where }],
     })
     expect(await shop.forSale()).toBe(8)
 
-    await first.suspendAccount({ role: 'buyer', id: (await buyer.me()).id }, { reason })
-    expect(await codeOf(first.decideReview(waiting.id, { approve: true }))).toBe(
-      'ILLEGAL_TRANSITION',
-    )
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', {
+      params: { role: 'buyer', id: (await buyer.me()).id },
+      body: { reason },
+    })
+    expect(
+      await codeOf(
+        first.call('POST /v1/purchases/{id}/review', {
+          params: { id: waiting.id },
+          body: { approve: true },
+        }),
+      ),
+    ).toBe('ILLEGAL_TRANSITION')
     expect(await outcomeOf(buyer, waiting)).toMatchObject({
       failure: { code: 'ACCOUNT_RESTRICTED' },
     })
@@ -85,7 +111,12 @@ export function heldRules(market: () => OfficeMarket): void {
     const outcome = async (isHidden: boolean): Promise<string> => {
       const [shop, buyer] = [await newShop(market()), await newBuyer(report)]
       const waiting = await begin(buyer, shop.itemId, 2)
-      if (isHidden) await first.hideItem(shop.itemId, { reason })
+      if (isHidden)
+        await first.call('POST /v1/items/{id}/hide', {
+          ...slow,
+          params: { id: shop.itemId },
+          body: { reason },
+        })
       return (await outcomeOf(buyer, waiting)).state
     }
     expect(await Promise.all([outcome(true), outcome(false)])).toEqual(['failed', 'completed'])
@@ -114,7 +145,7 @@ export function withheldPictureRules(market: () => OfficeMarket): void {
     const paths = [picture, thumbnailUrl(picture, 200)]
     await expectPublic(paths, 200)
 
-    await first.hideItem(id, { reason })
+    await first.call('POST /v1/items/{id}/hide', { ...slow, params: { id }, body: { reason } })
     await expectPublic(paths, 404)
     for (const path of paths) {
       const shown = { status: 200, headers: { 'cache-control': 'no-store' } }
@@ -130,9 +161,12 @@ export function withheldPictureRules(market: () => OfficeMarket): void {
     await expectPublic(paths, 404)
     await other.setPicture((await putUp(other)).id, file)
     await expectPublic(paths, 200)
-    await first.suspendAccount({ role: 'seller', id: twin.sellerId }, { reason })
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', {
+      params: { role: 'seller', id: twin.sellerId },
+      body: { reason },
+    })
     await expectPublic(paths, 404)
-    await first.unhideItem(id)
+    await first.call('POST /v1/items/{id}/unhide', { ...slow, params: { id } })
     await expectPublic(paths, 200)
   })
 
@@ -143,13 +177,13 @@ export function withheldPictureRules(market: () => OfficeMarket): void {
     const { picture = '' } = (await seller.setPicture(id, png(uniqueName('p')))).item
     const { logo = '' } = await seller.setShopLogo(png(uniqueName('l')))
     const account = { role: 'seller', id: sellerId } as const
-    await first.suspendAccount(account, { reason })
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', { params: account, body: { reason } })
     await expectPublic([picture, logo], 404)
     for (const path of [picture, logo]) {
       expect((await get(report.sellers[0] + path, seller.token)).status).toBe(200)
       expect((await get(offices[0].url + path, first.token)).status).toBe(200)
     }
-    await first.reinstateAccount(account)
+    await first.call('POST /v1/accounts/{role}/{id}/reinstate', { params: account })
     await expectPublic([picture, logo], 200)
   })
 }
@@ -161,46 +195,72 @@ export function applicantRules(market: () => OfficeMarket): void {
     const { first, report } = market()
     const name = uniqueName('Bakery')
     const { id: sellerId } = await (await newSeller(report, name)).me()
-    await first.changeSettings({ sellersNeedApproval: true })
+    await first.call('PATCH /v1/settings', { body: { sellersNeedApproval: true } })
     const seller = await newSeller(report)
-    await first.changeSettings({ sellersNeedApproval: false })
+    await first.call('PATCH /v1/settings', { body: { sellersNeedApproval: false } })
     const { id, username } = await seller.me()
     const account = { role: 'seller', id } as const
     const to = `${username}@example.com`
     await giveAddress(market(), seller, to)
     await seller.changeShop({ name: name.replace('a', '\u0430') })
     const waiting = async () =>
-      (await first.listAccounts({ role: 'seller', which: 'unapproved' })).items
+      (await first.call('GET /v1/accounts', { query: { role: 'seller', which: 'unapproved' } }))
+        .items
     const marked = { id, looksLike: { marketplace: null, shop: { sellerId, name } } }
     expect(await waiting()).toMatchObject([marked])
-    expect((await first.getAccount(account)).account).toMatchObject(marked)
-    expect((await first.find(username)).accounts).toMatchObject([marked])
+    expect(
+      (await first.call('GET /v1/accounts/{role}/{id}', { params: account })).account,
+    ).toMatchObject(marked)
+    expect(
+      (await first.call('GET /v1/search', { query: { text: username } })).accounts,
+    ).toMatchObject([marked])
     expect(await said('accounts', 'waiting')).toContain(`${name} (seller ${sellerId})`)
 
     const why = `${username} has the name of another shop.`
-    expect(await codeOf(first.refuseAccount(account, { reason: ' ' }))).toBe('INVALID_ARGUMENT')
+    expect(
+      await codeOf(
+        first.call('POST /v1/accounts/{role}/{id}/refuse', {
+          params: account,
+          body: { reason: ' ' },
+        }),
+      ),
+    ).toBe('INVALID_ARGUMENT')
     const trading = { role: 'seller', id: sellerId } as const
-    expect(await codeOf(first.refuseAccount(trading, { reason }))).toBe('ILLEGAL_TRANSITION')
+    expect(
+      await codeOf(
+        first.call('POST /v1/accounts/{role}/{id}/refuse', { params: trading, body: { reason } }),
+      ),
+    ).toBe('ILLEGAL_TRANSITION')
     await said('accounts', 'refuse', 'seller', username, '--reason', why)
     expect(await latest(1)).toMatchObject([{ action: 'refuse account', account, note: why }])
-    expect([await waiting(), (await first.overview()).waiting.unapprovedSellers]).toEqual([[], 0])
-    expect((await first.listLookAlikes()).items.map(({ shop }) => shop.account.id)).not.toContain(
-      id,
-    )
+    expect([
+      await waiting(),
+      (await first.call('GET /v1/overview')).waiting.unapprovedSellers,
+    ]).toEqual([[], 0])
+    expect(
+      (await first.call('GET /v1/look-alikes')).items.map(({ shop }) => shop.account.id),
+    ).not.toContain(id)
     expect((await seller.me()).standing).toEqual({ state: 'refused', reason: why })
     await eventually(async () => {
-      const mails = (await first.listOutbox()).items.filter(({ mail }) => mail?.to === to)
+      const mails = (await first.call('GET /v1/outbox')).items.filter(({ mail }) => mail?.to === to)
       expect(JSON.stringify(mails)).toMatch(new RegExp(`was not approved.*${why}`))
     })
     expect(await codeOf(seller.createItem(lamp))).toBe('ACCOUNT_RESTRICTED')
-    expect(await codeOf(first.approveAccount(account))).toBe('ILLEGAL_TRANSITION')
+    expect(
+      await codeOf(first.call('POST /v1/accounts/{role}/{id}/approve', { params: account })),
+    ).toBe('ILLEGAL_TRANSITION')
 
     await seller.changeShop({ name: uniqueName('Mill') })
     // A suspension in between must not pass for an approval.
-    await first.suspendAccount(account, { reason })
-    expect((await first.reinstateAccount(account)).standing).toBe('unapproved')
-    await first.refuseAccount(account, { reason: why })
-    await first.reinstateAccount(account)
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', { params: account, body: { reason } })
+    expect(
+      (await first.call('POST /v1/accounts/{role}/{id}/reinstate', { params: account })).standing,
+    ).toBe('unapproved')
+    await first.call('POST /v1/accounts/{role}/{id}/refuse', {
+      params: account,
+      body: { reason: why },
+    })
+    await first.call('POST /v1/accounts/{role}/{id}/reinstate', { params: account })
     expect(await waiting()).toEqual([expect.not.objectContaining({ looksLike: expect.anything() })])
     // She is also marked if the other shop has taken the name after her.
     const { name: hers } = await seller.me()
@@ -208,12 +268,15 @@ export function applicantRules(market: () => OfficeMarket): void {
     const shop = { sellerId: (await later.me()).id, name: hers }
     expect(await waiting()).toMatchObject([{ id, looksLike: { shop } }])
     await later.changeShop({ name: uniqueName('Forge') })
-    await first.refuseAccount(account, { reason: why })
-    await first.deleteAccount(account)
+    await first.call('POST /v1/accounts/{role}/{id}/refuse', {
+      params: account,
+      body: { reason: why },
+    })
+    await first.call('POST /v1/accounts/{role}/{id}/delete', { params: account })
     await eventually(async () => {
-      const left = await first.getAccount(account)
+      const left = await first.call('GET /v1/accounts/{role}/{id}', { params: account })
       expect(left.account.deletion).toBe('done')
-      expect(JSON.stringify([left, await first.listOutbox()])).not.toContain(username)
+      expect(JSON.stringify([left, await first.call('GET /v1/outbox')])).not.toContain(username)
     })
   })
 }

@@ -57,7 +57,8 @@ export function lapseRules(market: () => OfficeMarket): void {
     const refunded = await run(replaced, (connection) =>
       refundPurchase(connection, purchaseId, { lines }),
     )
-    const [opened] = (await first.getPurchase(purchaseId)).purchase.refunds
+    const [opened] = (await first.call('GET /v1/purchases/{id}', { params: { id: purchaseId } }))
+      .purchase.refunds
     expect(refunded).toEqual({ status: 0, stdout: expect.stringContaining(`${opened?.id}`) })
 
     const { username } = await shopper.client.me()
@@ -118,9 +119,9 @@ export function lapseRules(market: () => OfficeMarket): void {
     const ofLostSeller = { ...item, context: newWrite(), sellerId: 777_777 }
     await office.products.createItem(ofLostSeller, withDeadline())
     expect((await command(market(), 'settle')).stdout).toContain('seller 777777')
-    const { items } = await first.listActions()
+    const { items } = await first.call('GET /v1/actions')
     expect(items[0]).toMatchObject({ action: 'settle', isDone: true })
     expect((await command(market(), 'settle')).status).toBe(0)
-    expect((await first.listActions()).items).toEqual(items)
+    expect((await first.call('GET /v1/actions')).items).toEqual(items)
   })
 }

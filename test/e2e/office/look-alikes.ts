@@ -11,7 +11,9 @@ const fine = { marketplace: null, shop: null }
 export function lookAlikeRules(market: () => OfficeMarket): void {
   const { run, said, latest } = commandsOf(market)
   const listed = async (sellerId: number) =>
-    (await market().first.listLookAlikes()).items.find(({ shop }) => shop.account.id === sellerId)
+    (await market().first.call('GET /v1/look-alikes')).items.find(
+      ({ shop }) => shop.account.id === sellerId,
+    )
 
   it('a copied name is allowed, warned of, and listed until it is accepted [X10, X9]', async () => {
     const { first, second, report } = market()
@@ -27,10 +29,10 @@ export function lookAlikeRules(market: () => OfficeMarket): void {
     ])
     expect(await codeOf(copier.checkShopName('x'.repeat(33)))).toBe('INVALID_ARGUMENT')
 
-    const before = (await first.overview()).waiting.lookAlikes
+    const before = (await first.call('GET /v1/overview')).waiting.lookAlikes
     await copier.changeShop({ name: copy })
     expect([await copier.checkShopName(), await original.checkShopName()]).toEqual([warning, fine])
-    expect((await first.overview()).waiting.lookAlikes).toBe(before + 1)
+    expect((await first.call('GET /v1/overview')).waiting.lookAlikes).toBe(before + 1)
     expect(await listed(id)).toMatchObject({
       shop: { account: { name: copy }, isRenamed: true, mixedScripts: ['Latin', 'Cyrillic'] },
       other: { account: { id: originalId }, isRenamed: false, mixedScripts: [] },
@@ -39,11 +41,24 @@ export function lookAlikeRules(market: () => OfficeMarket): void {
     expect(await said('overview')).toContain('./agora accounts look-alikes')
     expect(await said('accounts', 'look-alikes')).toContain(username)
 
-    expect(await codeOf(first.acceptName(id, { name }))).toBe('ILLEGAL_TRANSITION')
-    expect(await codeOf(first.acceptName(999_999, { name }))).toBe('ACCOUNT_NOT_FOUND')
+    expect(
+      await codeOf(
+        first.call('POST /v1/look-alikes/{id}/accept', { params: { id }, body: { name } }),
+      ),
+    ).toBe('ILLEGAL_TRANSITION')
+    expect(
+      await codeOf(
+        first.call('POST /v1/look-alikes/{id}/accept', { params: { id: 999_999 }, body: { name } }),
+      ),
+    ).toBe('ACCOUNT_NOT_FOUND')
     expect(await said('accounts', 'accept-name', name)).toContain('is not on the list')
     expect(await said('accounts', 'accept-name', username, '--reason', 'Sisters')).toContain(copy)
-    expect(await second.acceptName(id, { name: copy })).toEqual({ wasListed: false })
+    expect(
+      await second.call('POST /v1/look-alikes/{id}/accept', {
+        params: { id },
+        body: { name: copy },
+      }),
+    ).toEqual({ wasListed: false })
     expect(await latest(1)).toMatchObject([
       { action: 'accept name', account: { id }, note: 'Sisters', isDone: true },
     ])
@@ -57,12 +72,17 @@ export function lookAlikeRules(market: () => OfficeMarket): void {
     const seller = await newSeller(report, `${name} Support`)
     const { id } = await seller.me()
     expect(await listed(id)).toBeUndefined()
-    onTestFinished(async () => void (await first.changeSettings({ name: '' })))
-    await first.changeSettings({ name })
+    onTestFinished(
+      async () => void (await first.call('PATCH /v1/settings', { body: { name: '' } })),
+    )
+    await first.call('PATCH /v1/settings', { body: { name } })
     expect(await listed(id)).toMatchObject({ marketplace: name, other: null })
     await eventually(async () => expect((await seller.checkShopName()).marketplace).toBe(name))
     expect(await seller.checkShopName(`${name} Bakery`)).toEqual(fine)
-    await first.suspendAccount({ role: 'seller', id }, { reason: 'It is not us.' })
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', {
+      params: { role: 'seller', id },
+      body: { reason: 'It is not us.' },
+    })
     expect(await listed(id)).toBeUndefined()
   })
 }

@@ -1,5 +1,6 @@
 /** Payments and refunds at the mock whose records are lost, as after a salvage. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { slow } from '../../../office/api/client.ts'
 import { newWrite, withDeadline } from '../../../operations/cluster/office/calls.ts'
 import { usd } from '../../../operations/demo/people.ts'
 import { findLost } from '../../../office/work/money/lost/list.ts'
@@ -23,7 +24,7 @@ export function lostPaymentRules(market: () => OfficeMarket): void {
   })
   afterAll(() => mock?.close())
 
-  const listed = async () => (await market().first.listLostPayments()).items
+  const listed = async () => (await market().first.call('GET /v1/lost-payments', slow)).items
   const newCall = () => commandLineCall(market().office)
 
   it('the overview, the audit and the email name them with their sum [Y23]', async () => {
@@ -32,7 +33,7 @@ export function lostPaymentRules(market: () => OfficeMarket): void {
     expect(await run('settle')).toMatchObject({ status: 5 })
     const total = '2 lost payments of 70.00 USD wait for your decision'
     expect((await run('audit')).stdout).toContain(`${total}: ./agora lost-payments`)
-    const { waiting } = await first.overview()
+    const { waiting } = await first.call('GET /v1/overview')
     expect(waiting).toMatchObject({ lostPayments: 2, lostAmount: usd(7_000) })
     const { things } = await watchWaiting(newCall)()
     expect(things.filter(({ kind }) => kind === 'lost')).toMatchObject(
@@ -53,15 +54,22 @@ export function lostPaymentRules(market: () => OfficeMarket): void {
     let kept = 0
     for (const id of ids) {
       const [keeping, refunding] = await Promise.allSettled([
-        first.keepLostPayment(id, { shares }),
-        second.refundLostPayment(id),
+        first.call('POST /v1/lost-payments/{id}/keep', {
+          ...slow,
+          params: { id },
+          body: { shares },
+        }),
+        second.call('POST /v1/lost-payments/{id}/refund', { ...slow, params: { id } }),
       ])
       const isKept = keeping.status === 'fulfilled'
       expect(isKept ? refunding : keeping).toMatchObject({ reason: { code: 'ILLEGAL_TRANSITION' } })
       expect((await paymentOf(market(), id))?.refunded ?? 0).toBe(isKept ? 0 : 1_000)
       kept += Number(isKept)
     }
-    expect((await first.getBalance(shares[0]?.sellerId ?? 0)).adjusted).toEqual(usd(kept * 1_000))
+    expect(
+      (await first.call('GET /v1/balances/{id}', { params: { id: shares[0]?.sellerId ?? 0 } }))
+        .adjusted,
+    ).toEqual(usd(kept * 1_000))
   })
 
   it('a decision that was interrupted still waits, and only the same one ends it [Y24]', async () => {
@@ -73,12 +81,20 @@ export function lostPaymentRules(market: () => OfficeMarket): void {
     await advanceLost(newCall(), await findLost(newCall(), id), 'keeping', { credits })
     expect(await listed()).toMatchObject([{ id, state: 'keeping' }])
     expect((await auditOf(market())).differences).toMatchObject([{ subject: id }])
-    expect(await codeOf(first.refundLostPayment(id))).toBe('ILLEGAL_TRANSITION')
+    expect(
+      await codeOf(first.call('POST /v1/lost-payments/{id}/refund', { ...slow, params: { id } })),
+    ).toBe('ILLEGAL_TRANSITION')
     const others = { shares: [{ sellerId: 0, amount: 800 }] }
-    expect(await codeOf(first.keepLostPayment(id, others))).toBe('ILLEGAL_TRANSITION')
-    await first.keepLostPayment(id)
+    expect(
+      await codeOf(
+        first.call('POST /v1/lost-payments/{id}/keep', { ...slow, params: { id }, body: others }),
+      ),
+    ).toBe('ILLEGAL_TRANSITION')
+    await first.call('POST /v1/lost-payments/{id}/keep', { ...slow, params: { id } })
     expect(await said('lost-payments', 'keep', id)).toContain('was kept already')
-    expect((await first.getBalance(sellerId)).adjusted).toEqual(usd(800))
+    expect(
+      (await first.call('GET /v1/balances/{id}', { params: { id: sellerId } })).adjusted,
+    ).toEqual(usd(800))
   })
 
   it('a seller who still has the order is not credited again, and loses it to a refund [Y24]', async () => {
@@ -92,14 +108,22 @@ export function lostPaymentRules(market: () => OfficeMarket): void {
       await office.productGroups[0]?.bookSale(sale, withDeadline())
     }
     await run('settle')
-    const { owed } = await first.getBalance(item.sellerId)
+    const { owed } = await first.call('GET /v1/balances/{id}', { params: { id: item.sellerId } })
     expect(await listed()).toMatchObject(
       [1, 2].map(() => ({ toCredit: usd(0), shares: [], lines: [{ hasOrder: true }] })),
     )
-    await first.keepLostPayment(kept)
-    await first.refundLostPayment(refunded, { restock: true })
-    expect((await first.getBalance(item.sellerId)).owed).toEqual(usd(owed.amount / 2))
-    expect((await first.getItem(item.id)).item).toMatchObject({ quantity: 3 })
+    await first.call('POST /v1/lost-payments/{id}/keep', { ...slow, params: { id: kept } })
+    await first.call('POST /v1/lost-payments/{id}/refund', {
+      ...slow,
+      params: { id: refunded },
+      body: { restock: true },
+    })
+    expect(
+      (await first.call('GET /v1/balances/{id}', { params: { id: item.sellerId } })).owed,
+    ).toEqual(usd(owed.amount / 2))
+    expect(
+      (await first.call('GET /v1/items/{id}', { params: { id: item.id } })).item,
+    ).toMatchObject({ quantity: 3 })
     expect((await auditOf(market())).differences).toEqual([])
     expect(await said('refund', kept)).toContain('counted 2 ×')
   })

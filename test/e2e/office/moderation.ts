@@ -1,5 +1,6 @@
 /** Reports, hiding items, and suspending and deleting accounts, through the office. */
 import { expect, it, onTestFinished } from 'vitest'
+import { slow } from '../../../office/api/client.ts'
 import { password } from '../../../operations/demo/people.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
 import { send } from '../../rest/http.ts'
@@ -19,28 +20,62 @@ export function moderationRules(market: () => OfficeMarket): void {
     for (const { id } of [fake, fine]) await buyer.reportItem(id, 'Looks wrong.')
     await buyer.addToCart(fake.id, 1)
     const reported = async () =>
-      (await first.listReports()).items.filter(({ item }) => item?.sellerId === fake.sellerId)
+      (await first.call('GET /v1/reports')).items.filter(
+        ({ item }) => item?.sellerId === fake.sellerId,
+      )
     const by = { buyer: { username: (await buyer.me()).username }, reason: 'Looks wrong.' }
     expect(await reported()).toMatchObject([{ ...by, item: { name: fake.name } }, by])
-    expect((await first.overview()).waiting.reports).toBeGreaterThanOrEqual(2)
+    expect((await first.call('GET /v1/overview')).waiting.reports).toBeGreaterThanOrEqual(2)
 
-    expect(await codeOf(first.hideItem(fake.id, { reason: ' ' }))).toBe('INVALID_ARGUMENT')
+    expect(
+      await codeOf(
+        first.call('POST /v1/items/{id}/hide', {
+          ...slow,
+          params: { id: fake.id },
+          body: { reason: ' ' },
+        }),
+      ),
+    ).toBe('INVALID_ARGUMENT')
     const key = { idempotencyKey: 'hide' }
     const hidden = { id: fake.id, hidden: { by: 'item', reason } }
-    const answer = await first.hideItem(fake.id, { reason }, key)
+    const answer = await first.call('POST /v1/items/{id}/hide', {
+      ...slow,
+      params: { id: fake.id },
+      body: { reason },
+      ...key,
+    })
     expect(answer).toMatchObject({ items: [hidden], reportsClosed: 1 })
     expect(await codeOf(buyCart(buyer))).toBe('OUT_OF_STOCK')
-    const { items } = await first.listItems({ which: 'hidden', sellerId: fake.sellerId })
+    const { items } = await first.call('GET /v1/items', {
+      query: { which: 'hidden', sellerId: fake.sellerId },
+    })
     expect(items).toMatchObject([hidden])
-    expect(await first.dismissReports(fine.id)).toEqual({ reportsClosed: 1 })
+    expect(
+      await first.call('POST /v1/items/{id}/dismiss-reports', { ...slow, params: { id: fine.id } }),
+    ).toEqual({ reportsClosed: 1 })
     expect(await reported()).toEqual([])
 
-    await first.unhideItem(fake.id)
+    await first.call('POST /v1/items/{id}/unhide', { ...slow, params: { id: fake.id } })
     // A late repeat hides nothing.
-    await second.hideItem(fake.id, { reason }, key)
+    await second.call('POST /v1/items/{id}/hide', {
+      ...slow,
+      params: { id: fake.id },
+      body: { reason },
+      ...key,
+    })
     expect((await buyCart(buyer)).state).toBe('completed')
-    expect(await codeOf(first.hideItem('4-999999', { reason }))).toBe('ITEM_NOT_FOUND')
-    const { actions } = await second.getAccount({ role: 'seller', id: fake.sellerId })
+    expect(
+      await codeOf(
+        first.call('POST /v1/items/{id}/hide', {
+          ...slow,
+          params: { id: '4-999999' },
+          body: { reason },
+        }),
+      ),
+    ).toBe('ITEM_NOT_FOUND')
+    const { actions } = await second.call('GET /v1/accounts/{role}/{id}', {
+      params: { role: 'seller', id: fake.sellerId },
+    })
     expect(actions.items).toMatchObject([
       { action: 'unhide item' },
       { action: 'dismiss reports', subject: `item ${fine.id}` },
@@ -55,12 +90,23 @@ export function moderationRules(market: () => OfficeMarket): void {
     const inSize = (value: string) =>
       putUp(seller, { ...listing, options: [{ name: 'Size', value }] })
     const [{ id }] = [await inSize('S'), await inSize('M')]
-    const hidden = async () => (await first.getItem(id)).variants.map((one) => one.hidden?.by)
-    await first.hideItem(id, { reason })
+    const hidden = async () =>
+      (await first.call('GET /v1/items/{id}', { params: { id } })).variants.map(
+        (one) => one.hidden?.by,
+      )
+    await first.call('POST /v1/items/{id}/hide', { ...slow, params: { id }, body: { reason } })
     expect(await hidden()).toEqual(['item', undefined])
-    await first.hideItem(id, { reason, wholeListing: true })
+    await first.call('POST /v1/items/{id}/hide', {
+      ...slow,
+      params: { id },
+      body: { reason, wholeListing: true },
+    })
     expect(await hidden()).toEqual(['item', 'item'])
-    await first.unhideItem(id, { wholeListing: true })
+    await first.call('POST /v1/items/{id}/unhide', {
+      ...slow,
+      params: { id },
+      body: { wholeListing: true },
+    })
     expect(await hidden()).toEqual([undefined, undefined])
   })
 
@@ -70,12 +116,21 @@ export function moderationRules(market: () => OfficeMarket): void {
     const { id, sellerId } = await putUp(seller)
     const account = { role: 'seller', id: sellerId } as const
     const suspended = { id: sellerId, standing: 'suspended', reason, isUntold: false }
-    expect(await first.suspendAccount(account, { reason })).toMatchObject(suspended)
+    expect(
+      await first.call('POST /v1/accounts/{role}/{id}/suspend', {
+        params: account,
+        body: { reason },
+      }),
+    ).toMatchObject(suspended)
     expect(await codeOf(buyer.getItem(id))).toBe('ITEM_NOT_FOUND')
-    const { items } = await first.listAccounts({ role: 'seller', which: 'suspended' })
+    const { items } = await first.call('GET /v1/accounts', {
+      query: { role: 'seller', which: 'suspended' },
+    })
     expect(items).toContainEqual(expect.objectContaining(suspended))
-    expect(await codeOf(first.approveAccount(account))).toBe('ILLEGAL_TRANSITION')
-    await second.reinstateAccount(account)
+    expect(
+      await codeOf(first.call('POST /v1/accounts/{role}/{id}/approve', { params: account })),
+    ).toBe('ILLEGAL_TRANSITION')
+    await second.call('POST /v1/accounts/{role}/{id}/reinstate', { params: account })
     expect((await buyer.getItem(id)).quantity).toBe(5)
   })
 
@@ -83,7 +138,9 @@ export function moderationRules(market: () => OfficeMarket): void {
     const { first, report } = market()
     const [seller, buyer] = [await newSeller(report), await newBuyer(report)]
     const { id: itemId, sellerId } = await putUp(seller)
-    await first.deleteAccount({ role: 'seller', id: sellerId })
+    await first.call('POST /v1/accounts/{role}/{id}/delete', {
+      params: { role: 'seller', id: sellerId },
+    })
     expect(await codeOf(buyer.getItem(itemId))).toBe('ITEM_NOT_FOUND')
 
     const { id, username } = await buyer.me()
@@ -91,17 +148,28 @@ export function moderationRules(market: () => OfficeMarket): void {
     const to = `${username}@example.com`
     await buyer.setEmail({ email: to, password })
     await eventually(async () => {
-      const kept = (await first.listOutbox()).items.find((one) => one.mail?.to === to)
+      const kept = (await first.call('GET /v1/outbox')).items.find((one) => one.mail?.to === to)
       expect(kept).toMatchObject({ account: { username }, isGivenUp: false })
     })
-    expect((await first.setTier(id, 'premium')).tier).toBe('premium')
-    await first.suspendAccount(account, { reason: `${username} cheats.` })
-    await first.deleteAccount(account, { note: `${username} has asked.` })
-    const isErased = async () => (await first.getAccount(account)).account.deletion === 'done'
+    expect(
+      (await first.call('PUT /v1/buyers/{id}/tier', { params: { id }, body: { tier: 'premium' } }))
+        .tier,
+    ).toBe('premium')
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', {
+      params: account,
+      body: { reason: `${username} cheats.` },
+    })
+    await first.call('POST /v1/accounts/{role}/{id}/delete', {
+      params: account,
+      body: { note: `${username} has asked.` },
+    })
+    const isErased = async () =>
+      (await first.call('GET /v1/accounts/{role}/{id}', { params: account })).account.deletion ===
+      'done'
     await until(isErased, 'the account is erased', seldom)
-    const left = await first.getAccount(account)
+    const left = await first.call('GET /v1/accounts/{role}/{id}', { params: account })
     expect(left.actions.items).toHaveLength(3)
-    expect(JSON.stringify([left, await first.listOutbox()])).not.toContain(username)
+    expect(JSON.stringify([left, await first.call('GET /v1/outbox')])).not.toContain(username)
   })
 }
 
@@ -122,10 +190,10 @@ export function outageRules(market: () => OfficeMarket): void {
         headers: { 'Content-Type': 'application/json', Authorization: `Bearer ${first.token}` },
         body: JSON.stringify({ reason }),
       }),
-      first.find(shop.name),
-      first.overview(),
-      first.getAccount(account),
-      first.listDueMails(),
+      first.call('GET /v1/search', { query: { text: shop.name } }),
+      first.call('GET /v1/overview'),
+      first.call('GET /v1/accounts/{role}/{id}', { params: account }),
+      first.call('GET /v1/mails'),
     ])
     await dying.close(0)
     expect(problem).toMatchObject({ status: 503, text: expect.stringMatching(/still be on sale/) })
@@ -133,14 +201,17 @@ export function outageRules(market: () => OfficeMarket): void {
     expect([overview.missing.length, detail.missing.length, due.missing.length]).toEqual([4, 2, 1])
     const confirmation = { kind: 'confirm', account: { username: shop.name }, isStuck: false }
     expect(due.items.find(({ kind }) => kind === 'confirm')).toMatchObject(confirmation)
-    const { items } = await first.listActions({ role: 'seller', accountId: account.id })
+    const { items } = await first.call('GET /v1/actions', {
+      query: { role: 'seller', accountId: account.id },
+    })
     expect(items).toMatchObject([{ action: 'suspend account', isDone: false }])
 
     // The others would do it, too, but a new one looks sooner.
     const next = await serveAnother()
     onTestFinished(() => next.close(0))
     await startAgain(market(), 'products-0', 'buyer-0')
-    const isTold = async () => !(await first.getAccount(account)).account.isUntold
+    const isTold = async () =>
+      !(await first.call('GET /v1/accounts/{role}/{id}', { params: account })).account.isUntold
     await until(isTold, 'the products group is told', seldom)
     expect(await codeOf(buyer.getItem(shop.itemId))).toBe('ITEM_NOT_FOUND')
   })

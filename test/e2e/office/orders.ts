@@ -10,7 +10,9 @@ import type { OfficeMarket } from './fixture.ts'
 
 export function orderDecisionRules(market: () => OfficeMarket): void {
   const waiting = async (trouble: OrderTrouble): Promise<number[]> =>
-    (await market().first.listOrders({ waiting: trouble })).items.map(({ id }) => id)
+    (await market().first.call('GET /v1/orders', { query: { waiting: trouble } })).items.map(
+      ({ id }) => id,
+    )
 
   it('an appeal waits for the operator, whose decision counts once [J15, J17, X9]', async () => {
     const { first, second } = market()
@@ -19,23 +21,29 @@ export function orderDecisionRules(market: () => OfficeMarket): void {
     expect(await waiting('claim')).not.toContain(id)
     await change({ stage: 'appealed', appeal: 'It came so.' })
     expect(await waiting('claim')).toContain(id)
-    expect((await first.overview()).waiting.claims).toBeGreaterThan(0)
+    expect((await first.call('GET /v1/overview')).waiting.claims).toBeGreaterThan(0)
 
-    const claim = { orderId: id, number: 1 }
+    const params = { id, number: 1 }
     const verdict = {
       state: 'refunded',
       verdict: 'The photo shows it.',
       withPostage: true,
     } as const
     const key = { idempotencyKey: `verdict-${id}` }
-    await Promise.all([first, second].map((at) => at.decideReturn(claim, verdict, key)))
-    expect(await codeOf(first.decideReturn(claim, verdict))).toBe('NOT_RETURNABLE')
+    await Promise.all(
+      [first, second].map((at) =>
+        at.call('PATCH /v1/orders/{id}/returns/{number}', { params, body: verdict, ...key }),
+      ),
+    )
+    expect(
+      await codeOf(first.call('PATCH /v1/orders/{id}/returns/{number}', { params, body: verdict })),
+    ).toBe('NOT_RETURNABLE')
     await untilRepaid(repaid, 2_500)
     expect((await shop.client.getOrder(id)).returns).toMatchObject([
       { state: 'refunded', byOperator: true, appeal: 'It came so.', verdict: verdict.verdict },
     ])
     expect([(await waiting('claim')).includes(id), await shop.forSale()]).toEqual([false, 8])
-    const { items } = await first.listActions({ limit: 100 })
+    const { items } = await first.call('GET /v1/actions', { query: { limit: 100 } })
     expect(
       items.filter(({ subject, isDone }) => isDone && subject === `order ${id}`),
     ).toMatchObject([{ operator: 'olga', action: 'accept return', note: 'return 1' }])
@@ -43,7 +51,10 @@ export function orderDecisionRules(market: () => OfficeMarket): void {
 
   it("the operator's refusal cannot be appealed [J15]", async () => {
     const { id, repaid, change } = await claimed(market())
-    await market().first.decideReturn({ orderId: id, number: 1 }, { state: 'declined' })
+    await market().first.call('PATCH /v1/orders/{id}/returns/{number}', {
+      params: { id: id, number: 1 },
+      body: { state: 'declined' },
+    })
     expect((await change({ stage: 'appealed' })).code).toBe('NOT_RETURNABLE')
     expect(await repaid()).toEqual([0, 0])
   })
@@ -52,11 +63,27 @@ export function orderDecisionRules(market: () => OfficeMarket): void {
     const { first } = market()
     const terms = termsOf(500, 400)
     const { shop, purchaseId, id, repaid } = await ordered(market(), { units: 3, terms })
-    await first.refundOrder(id, { amount: 300, remark: 'For the wait.' })
-    await first.refundOrder(id, { open: shop.units(1).lines, restock: true })
+    await first.call('POST /v1/orders/{id}/refunds', {
+      params: { id },
+      body: { amount: 300, remark: 'For the wait.' },
+    })
+    await first.call('POST /v1/orders/{id}/refunds', {
+      params: { id },
+      body: { open: shop.units(1).lines, restock: true },
+    })
     await untilRepaid(repaid, 2_700)
-    expect((await first.getPurchase(purchaseId)).purchase.refundable).toEqual(usd(4_600))
-    expect((await first.refund(purchaseId, {})).total).toEqual(usd(4_600))
+    expect(
+      (await first.call('GET /v1/purchases/{id}', { params: { id: purchaseId } })).purchase
+        .refundable,
+    ).toEqual(usd(4_600))
+    expect(
+      (
+        await first.call('POST /v1/purchases/{id}/refunds', {
+          params: { id: purchaseId },
+          body: {},
+        })
+      ).total,
+    ).toEqual(usd(4_600))
     await untilRepaid(repaid, 7_300)
     expect(await shop.forSale()).toBe(8)
   })

@@ -50,19 +50,23 @@ export function restoreRules(
 
   it('payouts are locked until the lost ones are entered [M13]', async () => {
     const early = await newPayee(market(), 300)
-    const older = (await market().first.makeRun({})).run.id
+    const older = (await market().first.call('POST /v1/payout-runs', { body: {} })).run.id
     const [one, other] = [await newPayee(market(), 123_450), await newPayee(market(), 700)]
     await storePhotos(early)
     const backup = join(temporaryFolder(), 'backup.gz')
     expect(await market().agoraMeanwhile(['backup', backup])).toMatchObject({ status: 0 })
     const late = await newPayee(market(), 50)
-    const lost = (await market().first.makeRun({})).run.id
-    const { text, amount } = await market().first.fetchBankFile(lost)
+    const lost = (await market().first.call('POST /v1/payout-runs', { body: {} })).run.id
+    const { text, amount } = await market().first.call('POST /v1/payout-runs/{id}/file', {
+      params: { id: lost },
+    })
     await restore(backup)
 
     const { first } = market()
     expect(await run('payouts', 'run')).toMatchObject(refused(5, 'restored from a backup'))
-    expect(await codeOf(first.fetchBankFile(older))).toBe('PAYOUTS_LOCKED')
+    expect(
+      await codeOf(first.call('POST /v1/payout-runs/{id}/file', { params: { id: older } })),
+    ).toBe('PAYOUTS_LOCKED')
     expect(await said('overview')).toContain('payouts are locked')
     expect(await said('payouts', 'lock')).toMatch(new RegExp(`enter-file.*${older}.*in doubt`, 's'))
 
@@ -80,23 +84,41 @@ export function restoreRules(
     expect([status, stdout]).toEqual([5, expect.stringContaining(`no seller ${late.id}.`)])
     expect(stdout).toContain('Entered 1 payout of 1234.50 USD. Known already: 1.')
     expect(stdout).toContain('Ignored columns: holder, account')
-    const repeated = await first.enterBankFile({
-      base64: Buffer.from(text).toString('base64'),
-      total: amount.amount,
-      reference,
+    const repeated = await first.call('POST /v1/payout-lock/files', {
+      body: {
+        base64: Buffer.from(text).toString('base64'),
+        total: amount.amount,
+        reference,
+      },
     })
     expect(repeated).toMatchObject({ entered: { payouts: 0 }, known: 2 })
 
     expect(await run('payouts', 'unlock')).toMatchObject(refused(2, '--yes'))
     expect(await said('payouts', 'unlock', '--yes')).toMatch(/not locked.*Look each up/s)
     expect(await enterFile('1242.00')).toMatchObject(refused(5, 'balances adjust'))
-    expect((await first.makeRun({})).run.total.payouts).toBe(0)
-    expect(await first.getBalance(one.id)).toMatchObject({ owed: usd(0), paidOut: usd(123_450) })
-    await expect(first.fetchBankFile(older)).rejects.toThrow('from before a restore')
+    expect((await first.call('POST /v1/payout-runs', { body: {} })).run.total.payouts).toBe(0)
+    expect(await first.call('GET /v1/balances/{id}', { params: { id: one.id } })).toMatchObject({
+      owed: usd(0),
+      paidOut: usd(123_450),
+    })
+    await expect(
+      first.call('POST /v1/payout-runs/{id}/file', { params: { id: older } }),
+    ).rejects.toThrow('from before a restore')
     const doubtful = `${older}-${early.id}`
-    await expect(first.cancelPayout(doubtful, { reason: 'Lost.' })).rejects.toThrow('paid twice')
-    await first.markPayoutPaid(doubtful, { reference })
-    expect(await first.getPayoutLock()).toMatchObject({ isLocked: false, runsInDoubt: [] })
+    await expect(
+      first.call('POST /v1/payouts/{id}/cancelled', {
+        params: { id: doubtful },
+        body: { reason: 'Lost.' },
+      }),
+    ).rejects.toThrow('paid twice')
+    await first.call('POST /v1/payouts/{id}/paid', {
+      params: { id: doubtful },
+      body: { reference },
+    })
+    expect(await first.call('GET /v1/payout-lock')).toMatchObject({
+      isLocked: false,
+      runsInDoubt: [],
+    })
     await expectNoDifferences(market())
   })
 

@@ -2,7 +2,7 @@
 import { Secret, URI } from 'otpauth'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { password } from '../../../operations/demo/people.ts'
-import type { OfficeClient } from '../../../office/api/client.ts'
+import { type OfficeClient, slow } from '../../../office/api/client.ts'
 import type { ServedOffice } from '../../../office/server/serve.ts'
 import { settingsOf } from '../../stripe/account.ts'
 import { anywhere, filesHolding } from '../../system/rest/leaks.ts'
@@ -27,41 +27,46 @@ export function totpRules(market: () => OfficeMarket): void {
   async function newOperator() {
     const { first, offices } = market()
     const login = { username: uniqueName('o'), password }
-    await first.addOperator(login)
+    await first.call('POST /v1/operators', { ...slow, body: login })
     const [own, other] = [clientOf(lenient), clientOf(offices[1])]
     onTestFinished(async () => {
       for (const client of [own, other]) client.close()
-      await first.removeOperator(login.username)
+      await first.call('DELETE /v1/operators/{username}', { params: { username: login.username } })
     })
     for (const client of [own, other]) await client.login(login)
     return { login, own, other }
   }
 
   async function recordOf(client: OfficeClient, count: number): Promise<string[]> {
-    const { items } = await client.listActions({ limit: count })
+    const { items } = await client.call('GET /v1/actions', { query: { limit: count } })
     return items.map(({ operator, action, subject }) => `${operator}: ${action}, ${subject}`)
   }
 
   it('are turned on with the password and a first code, and the secret is kept nowhere [X1, X9]', async () => {
     const { login, own, other } = await newOperator()
-    const { totpSecret, uri } = await own.newTotpSecret()
+    const { totpSecret, uri } = await own.call('POST /v1/me/totp/secret')
     expect(URI.parse(uri)).toMatchObject({ issuer: 'Agora office', label: login.username })
     expect(URI.parse(uri).secret.base32).toBe(totpSecret)
     const { first, wrong } = codesOf(totpSecret)
     const request = { password, totpSecret, totpCode: first }
-    const turnOn = (changed: object) => codeOf(own.turnOnTotp({ ...request, ...changed }))
+    const turnOn = (changed: object) =>
+      codeOf(own.call('POST /v1/me/totp/on', { ...slow, body: { ...request, ...changed } }))
     expect(await turnOn({ password: 'a guess' })).toBe('WRONG_PASSWORD')
     expect(await turnOn({ totpCode: wrong })).toBe('WRONG_TOTP_CODE')
     expect(await turnOn({ totpSecret: 'AAAA' })).toBe('INVALID_ARGUMENT')
-    expect(await other.me()).toMatchObject({ hasTotp: false })
+    expect(await other.call('GET /v1/me')).toMatchObject({ hasTotp: false })
 
     // The code of a late repeat no longer fits.
     for (const totpCode of [first, wrong]) {
-      const changed = await own.turnOnTotp({ ...request, totpCode }, { idempotencyKey: 'once' })
+      const changed = await own.call('POST /v1/me/totp/on', {
+        ...slow,
+        body: { ...request, totpCode },
+        idempotencyKey: 'once',
+      })
       expect(changed).toMatchObject({ hasTotp: true })
     }
     expect(await turnOn({})).toBe('ILLEGAL_TRANSITION')
-    expect(await codeOf(other.me())).toBe('UNAUTHENTICATED')
+    expect(await codeOf(other.call('GET /v1/me'))).toBe('UNAUTHENTICATED')
     expect(await recordOf(own, 2)).toEqual([
       `${login.username}: turn on one-time codes, operator ${login.username}`,
       `olga: add operator, operator ${login.username}`,
@@ -71,7 +76,8 @@ export function totpRules(market: () => OfficeMarket): void {
     const spellings = [...anywhere(totpSecret), Secret.fromBase32(totpSecret).hex.toLowerCase()]
     const dump = await dumpThroughSql(dataDir, 'customers-0')
     expect(dump).toContain(`COPY state.operator_totp\n${login.username}`)
-    const shown = dump + JSON.stringify([await own.me(), await own.listOperators()])
+    const shown =
+      dump + JSON.stringify([await own.call('GET /v1/me'), await own.call('GET /v1/operators')])
     expect(spellings.filter((text) => shown.includes(text))).toEqual([])
     expect(filesHolding(dataDir, spellings)).toEqual([])
   })
@@ -112,7 +118,7 @@ export function totpRules(market: () => OfficeMarket): void {
     expect(await said('operators', 'list')).toMatch(new RegExp(`${username} .* on\\n`))
     expect(await json('operators', 'reset-totp', username)).toMatchObject({ hasTotp: false })
     expect(await run('operators', 'reset-totp', 'nobody')).toMatchObject(refused(4, 'no such'))
-    expect(await codeOf(own.me())).toBe('UNAUTHENTICATED')
+    expect(await codeOf(own.call('GET /v1/me'))).toBe('UNAUTHENTICATED')
     await own.login(login)
     expect(await recordOf(own, 1)).toEqual([`null: reset one-time codes, operator ${username}`])
   })
@@ -121,9 +127,15 @@ export function totpRules(market: () => OfficeMarket): void {
     const { login, own, other } = await newOperator()
     const { next: totpCode } = await turnOnCodes(own, password)
     const change = { currentPassword: password, newPassword: 'a ladder for seven ducks' }
-    expect(await codeOf(own.changePassword(change))).toBe('TOTP_REQUIRED')
+    expect(await codeOf(own.call('POST /v1/me/password', { ...slow, body: change }))).toBe(
+      'TOTP_REQUIRED',
+    )
     for (const _ of [1, 2]) {
-      await own.changePassword({ ...change, totpCode }, { idempotencyKey: 'once' })
+      await own.call('POST /v1/me/password', {
+        ...slow,
+        body: { ...change, totpCode },
+        idempotencyKey: 'once',
+      })
     }
     const again = other.login({ ...login, password: change.newPassword })
     expect(await codeOf(again)).toBe('TOTP_REQUIRED')
@@ -133,23 +145,38 @@ export function totpRules(market: () => OfficeMarket): void {
     const { own } = await newOperator()
     const { next, wrong } = await turnOnCodes(own, password)
     const added = { username: uniqueName('o'), password }
-    const add = (code: object) => own.addOperator({ ...added, ...code }, { idempotencyKey: 'once' })
+    const add = (code: object) =>
+      own.call('POST /v1/operators', {
+        ...slow,
+        body: { ...added, ...code },
+        idempotencyKey: 'once',
+      })
     expect(await codeOf(add({}))).toBe('TOTP_REQUIRED')
     expect(await codeOf(add({ totpCode: wrong }))).toBe('WRONG_TOTP_CODE')
     for (const _ of [1, 2]) await add({ totpCode: next })
-    expect(await codeOf(own.addOperator({ ...added, totpCode: next }))).toBe('WRONG_TOTP_CODE')
-    await own.removeOperator(added.username)
+    expect(
+      await codeOf(own.call('POST /v1/operators', { ...slow, body: { ...added, totpCode: next } })),
+    ).toBe('WRONG_TOTP_CODE')
+    await own.call('DELETE /v1/operators/{username}', { params: { username: added.username } })
   })
 
   it('are turned off with the password and a code [X9]', async () => {
     const { login, own, other } = await newOperator()
     const { next, wrong } = await turnOnCodes(own, password)
     const turnOff = (changed: object) =>
-      own.turnOffTotp({ password, totpCode: next, ...changed }, { idempotencyKey: 'once' })
+      own.call('POST /v1/me/totp/off', {
+        ...slow,
+        body: { password, totpCode: next, ...changed },
+        idempotencyKey: 'once',
+      })
     expect(await codeOf(turnOff({ password: 'a guess' }))).toBe('WRONG_PASSWORD')
     expect(await codeOf(turnOff({ totpCode: wrong }))).toBe('WRONG_TOTP_CODE')
     for (const _ of [1, 2]) expect(await turnOff({})).toMatchObject({ hasTotp: false })
-    expect(await codeOf(own.turnOffTotp({ password, totpCode: next }))).toBe('ILLEGAL_TRANSITION')
+    expect(
+      await codeOf(
+        own.call('POST /v1/me/totp/off', { ...slow, body: { password, totpCode: next } }),
+      ),
+    ).toBe('ILLEGAL_TRANSITION')
     await other.login(login)
     const { username } = login
     expect(await recordOf(own, 2)).toEqual(
@@ -177,10 +204,14 @@ export function totpRules(market: () => OfficeMarket): void {
       const { office, username } = await atLiveOffice()
       const before = await recordOf(office, 1)
       const actions = [
-        () => office.makeRun({}),
-        () => office.changeSettings({ sellersNeedApproval: false }),
-        () => office.addOperator({ username: uniqueName('o'), password }),
-        () => office.listOutbox(),
+        () => office.call('POST /v1/payout-runs', { body: {} }),
+        () => office.call('PATCH /v1/settings', { body: { sellersNeedApproval: false } }),
+        () =>
+          office.call('POST /v1/operators', {
+            ...slow,
+            body: { username: uniqueName('o'), password },
+          }),
+        () => office.call('GET /v1/outbox'),
       ]
       for (const action of actions) {
         await expect(action()).rejects.toMatchObject({
@@ -189,22 +220,39 @@ export function totpRules(market: () => OfficeMarket): void {
         })
       }
       expect(await recordOf(office, 1)).toEqual(before)
-      expect(await codeOf(office.hideItem('1-999999', { reason: 'Fake' }))).toBe('ITEM_NOT_FOUND')
+      expect(
+        await codeOf(
+          office.call('POST /v1/items/{id}/hide', {
+            ...slow,
+            params: { id: '1-999999' },
+            body: { reason: 'Fake' },
+          }),
+        ),
+      ).toBe('ITEM_NOT_FOUND')
     })
 
     it('they are turned on only with the setup code of the command line [X11]', async () => {
       const { office, username } = await atLiveOffice()
       const codeFor = async (name: string): Promise<string> =>
         (await json('operators', 'allow-totp', name)).setupCode
-      const { totpSecret } = await office.newTotpSecret()
+      const { totpSecret } = await office.call('POST /v1/me/totp/secret')
       const request = { password, totpSecret, totpCode: codesOf(totpSecret).first }
       for (const given of [{}, { setupCode: await codeFor(olga.username) }]) {
-        await expect(office.turnOnTotp({ ...request, ...given })).rejects.toMatchObject({
+        await expect(
+          office.call('POST /v1/me/totp/on', { ...slow, body: { ...request, ...given } }),
+        ).rejects.toMatchObject({
           errors: [{ path: 'setupCode' }],
         })
       }
-      await office.turnOnTotp({ ...request, setupCode: await codeFor(username) })
-      expect(await codeOf(office.finishRun('R7K2M9XQ4T'))).toBe('PAYOUT_NOT_FOUND')
+      await office.call('POST /v1/me/totp/on', {
+        ...slow,
+        body: { ...request, setupCode: await codeFor(username) },
+      })
+      expect(
+        await codeOf(
+          office.call('POST /v1/payout-runs/{id}/finish', { params: { id: 'R7K2M9XQ4T' } }),
+        ),
+      ).toBe('PAYOUT_NOT_FOUND')
     })
   })
 }

@@ -73,7 +73,10 @@ export function payoutTests(visit: () => Visit): void {
     const seller = await newSeller(visit().cluster.report, name)
     if (hasBank) await giveBankAccount(seller)
     const { id } = await seller.me()
-    await office.adjustBalance(id, { amount, reason: 'Sales of the summer fair' })
+    await office.call('POST /v1/balances/{id}/adjustments', {
+      params: { id },
+      body: { amount, reason: 'Sales of the summer fair' },
+    })
     return { seller, name, id }
   }
 
@@ -90,14 +93,17 @@ export function payoutTests(visit: () => Visit): void {
       await owed(office, 100),
       await owed(office, 60_000, { hasBank: false }),
     ]
-    const runsBefore = (await office.listRuns()).items
+    const runsBefore = (await office.call('GET /v1/payout-runs')).items
     const page = await openOffice(visit(), '/payouts')
     const leftOut = page.getByRole('region', { name: 'Left out' }).getByRole('listitem')
     await leftOut.filter({ hasText: bankless.name }).getByText('No bank account').waitFor()
     await look(page, 'office-payouts')
 
     await press(page, 'Pay sellers')
-    await see(page, `Create payouts of ${dollars((await office.getSums()).payable.amount)}`)
+    await see(
+      page,
+      `Create payouts of ${dollars((await office.call('GET /v1/sums')).payable.amount)}`,
+    )
     await page.getByLabel('Minimum payout').fill('much')
     await see(page, 'Enter an amount above 0')
     // It keeps the sellers of other tests out.
@@ -111,7 +117,7 @@ export function payoutTests(visit: () => Visit): void {
     await press(page, 'Pay sellers')
     await confirm(page, 'Try again')
     await see(page, 'Check that the bank shows 3 payouts that add up to $2,400.00.')
-    const [run, ...older] = (await office.listRuns()).items
+    const [run, ...older] = (await office.call('GET /v1/payout-runs')).items
     expect(older).toEqual(runsBefore)
     expect(await small.seller.balance()).toMatchObject({ available: usd(100) })
     await look(page, 'office-run')
@@ -135,7 +141,9 @@ export function payoutTests(visit: () => Visit): void {
       .waitFor()
     await page.getByRole('dialog').getByRole('button', { name: 'Download again' }).click()
     await look(page, 'office-run-file-again')
-    expect((await office.getRun(run?.id ?? '')).fetches).toHaveLength(1)
+    expect(
+      (await office.call('GET /v1/payout-runs/{id}', { params: { id: run?.id ?? '' } })).fetches,
+    ).toHaveLength(1)
     await page.getByLabel('The bank will get only one copy').check()
     expect(await downloaded(page, () => confirm(page, 'Download again'))).toEqual(file)
     await press(page, /^Replace: /)
@@ -181,11 +189,11 @@ export function payoutTests(visit: () => Visit): void {
   it('offers to finish an interrupted run, and marks one payout as paid [M11]', async () => {
     const office = await officeClient(visit())
     const { seller, name } = await owed(office, 500_000)
-    const { run } = await office.makeRun({ minimum: 500_000 })
+    const { run } = await office.call('POST /v1/payout-runs', { body: { minimum: 500_000 } })
     const page = await openOffice(visit())
     await see(page, /\d payouts? open/)
     // With one products group and few sellers, a run is a single command. So only this says so.
-    const detail = await office.getRun(run.id)
+    const detail = await office.call('GET /v1/payout-runs/{id}', { params: { id: run.id } })
     await page.route(`**/v1/payout-runs/${run.id}`, (route) =>
       route.fulfill({ json: { ...detail, run: { ...run, isComplete: false } } }),
     )
@@ -264,7 +272,7 @@ export function payoutTests(visit: () => Visit): void {
     await press(page, 'Save legal details')
     await see(page, 'The legal details are saved.')
     await look(page, 'office-legal-details')
-    const { legal } = await (await officeClient(visit())).getLegalDetails()
+    const { legal } = await (await officeClient(visit())).call('GET /v1/legal-details')
     expect(legal).toMatchObject({ addressLines: ['1 Mill Lane', 'Boulder'], taxPercent: 20 })
     await follow(page, 'Payouts')
     await follow(page, 'Own products')

@@ -1,5 +1,6 @@
 /** What an operator does in the office about purchases and orders. */
 import { expect, it } from 'vitest'
+import { slow } from '../../../office/api/client.ts'
 import { goodCard, usd } from '../../../operations/demo/people.ts'
 import { begin, cardNumber, offer, outcomeOf } from '../../e2e/checkout/market.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
@@ -135,7 +136,10 @@ export function salesTests(visit: () => Visit): void {
     await see(page, 'For the scratch.')
     await expect.poll(() => buyer.getOrder(id)).toMatchObject({ refunded: usd(1_400) })
 
-    await (await officeClient(visit())).refundOrder(id, { amount: 200 })
+    await (await officeClient(visit())).call('POST /v1/orders/{id}/refunds', {
+      params: { id },
+      body: { amount: 200 },
+    })
     await press(page, 'Refund')
     await page.getByLabel('An amount').fill('2')
     await page.getByRole('dialog').getByRole('button', { name: 'Refund $2.00' }).click()
@@ -176,7 +180,11 @@ export function salesTests(visit: () => Visit): void {
     const good = await buyer.startPurchase(await buyer.cart(), goodCard)
     // Until its units are reserved, it has no name to be found by.
     await expect.poll(() => buyer.getPurchase(good.id)).toMatchObject({ state: 'review' })
-    await (await officeClient(visit())).hideItem(item.id, { reason: 'It is plastic.' })
+    await (await officeClient(visit())).call('POST /v1/items/{id}/hide', {
+      ...slow,
+      params: { id: item.id },
+      body: { reason: 'It is plastic.' },
+    })
     await search(page, good.id)
     await see(page, 'Results for')
     await see(page, 'Brass Sextant is hidden: It is plastic.')
@@ -202,7 +210,9 @@ export function salesTests(visit: () => Visit): void {
     await see(page, timeZone)
     await press(page, '365 days')
     await page.getByText('The days as a table').click()
-    const { days } = await (await officeClient(visit())).overview({ days: 7, timeZone })
+    const { days } = await (await officeClient(visit())).call('GET /v1/overview', {
+      query: { days: 7, timeZone },
+    })
     const { date = '', amount } = days.findLast(({ purchases }) => purchases > 0) ?? {}
     const day = new Date(date).toLocaleDateString('en-US', { dateStyle: 'medium', timeZone: 'UTC' })
     await page.getByRole('row', { name: `${day} ${dollars(amount?.amount ?? 0)}` }).waitFor()

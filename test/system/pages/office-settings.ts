@@ -34,8 +34,8 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     const office = await officeClient(visit())
     const shop = await newBuyer(visit().cluster.report)
     onTestFinished(async () => {
-      await office.removeLogo()
-      await office.changeSettings({ name: '', colour: '', categories: [] })
+      await office.call('DELETE /v1/settings/logo')
+      await office.call('PATCH /v1/settings', { body: { name: '', colour: '', categories: [] } })
       for (const server of [...visit().cluster.report.buyers, ...visit().cluster.report.sellers]) {
         await expect.poll(async () => (await fetch(server)).text()).not.toContain('Plum Market')
       }
@@ -69,7 +69,7 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     await look(page, 'office-categories')
     await press(page, 'Save')
     await see(page, 'The categories are saved.')
-    const { categories } = await office.getSettings()
+    const { categories } = await office.call('GET /v1/settings')
     expect(categories).toContainEqual({ id: 1, name: 'Jams' })
     expect(categories.map(({ id }) => id)).not.toContain(2)
     expect(categories.at(-1)?.name).toBe('Saplings')
@@ -79,7 +79,9 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     const { cluster, windows } = visit()
     const office = await officeClient(visit())
     onTestFinished(async () => {
-      await office.changeFrontPage({ headline: '', text: '', picture: '', sellWithUs: true })
+      await office.call('PATCH /v1/settings/front', {
+        body: { headline: '', text: '', picture: '', sellWithUs: true },
+      })
     })
     const shop = await windows.open(cluster.report.buyers[0] ?? '')
     const invitation = shop.getByRole('link', { name: 'Sell with us' })
@@ -126,7 +128,10 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     await look(desk, 'desk-remaining-steps')
 
     const office = await officeClient(visit())
-    onTestFinished(async () => void (await office.changeSettings({ sellersNeedSetup: false })))
+    onTestFinished(
+      async () =>
+        void (await office.call('PATCH /v1/settings', { body: { sellersNeedSetup: false } })),
+    )
     const page = await openOffice(visit(), '/settings')
     await press(page, 'Require them')
     await see(page, 'Sellers now need shipping rates and legal details.')
@@ -192,7 +197,9 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     await look(page, 'office-mail-due')
 
     const office = await officeClient(visit())
-    await expect.poll(async () => (await office.listOutbox()).items[0]?.mail?.to).toBe(refused)
+    await expect
+      .poll(async () => (await office.call('GET /v1/outbox')).items[0]?.mail?.to)
+      .toBe(refused)
     await follow(page, 'Outbox')
     await page.getByText(`To ${refused}`).click()
     await see(page, /It could not be sent. .*550/)

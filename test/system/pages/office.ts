@@ -1,5 +1,6 @@
 /** The office: logging in, and its operators. It also lists the other tests of the office. */
 import { describe, expect, it } from 'vitest'
+import { slow } from '../../../office/api/client.ts'
 import type { Mailbox } from '../../e2e/mail/mailbox.ts'
 import { codesOf } from '../../e2e/office/authenticator.ts'
 import { follow, logIn, look, password, press, see, type Visit } from './browser.ts'
@@ -85,14 +86,14 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
       await press(first, new RegExp(`^Remove .${name}`))
       await confirm(first, 'Remove')
     }
-    const { items } = await (await officeClient(visit())).listOperators()
+    const { items } = await (await officeClient(visit())).call('GET /v1/operators')
     expect(items).toMatchObject([{ username }])
   })
 
   it('turns one-time codes on, asks for one at the login, and turns them off [X1]', async () => {
     const { cluster, windows } = visit()
     const [client, name] = [await officeClient(visit()), newUsername()]
-    await client.addOperator({ username: name, password })
+    await client.call('POST /v1/operators', { ...slow, body: { username: name, password } })
     const page = await windows.open(`${cluster.report.office}/settings?show=operators`)
     await logIn(page, name)
     const code = page.getByLabel('One-time code', { exact: true })
@@ -136,7 +137,7 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
       await code.waitFor()
       await press(page, 'Cancel')
     }
-    await client.removeOperator(name)
+    await client.call('DELETE /v1/operators/{username}', { params: { username: name } })
   })
 
   describe('moderation', () => moderationTests(visit))

@@ -149,7 +149,10 @@ export function troubledRefundTests(visit: () => Visit, stripe: () => StandIn): 
     stripe().account.closeDispute(dispute, 'lost')
     await expect.poll(order).toMatchObject({ disputes: [{ state: 'lost' }] })
     await seller.refundOrder(id, { amount: usd(600) })
-    await (await officeClient(visit())).decideDispute(id, { borneBy: 'seller' })
+    await (await officeClient(visit())).call('POST /v1/orders/{id}/dispute', {
+      params: { id },
+      body: { borneBy: 'seller' },
+    })
     await expect.poll(order).toMatchObject({ refunded: usd(4_200) })
     stripe().account.closeDispute(dispute, 'won')
     await expect.poll(order).toMatchObject({ disputes: [{ state: 'won' }], refunded: usd(600) })

@@ -5,7 +5,7 @@ import { type Tier, tiers } from '../../../common/fair-queue.ts'
 import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
 import { Choice, emailInput, Field, Notice } from '../../kit/components.tsx'
 import { capitalized, fieldProblem } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { Party, uniqueNameOf } from '../parts/links.tsx'
 
@@ -57,7 +57,10 @@ export function Approve({ account }: Props) {
           verb="Approve"
           takesNote
           work={async (text) => {
-            await office.approveAccount(account, { note: text('note') })
+            await call('POST /v1/accounts/{role}/{id}/approve', {
+              params: account,
+              body: { note: text('note') },
+            })
             return `${name} is approved.`
           }}
         >
@@ -81,7 +84,10 @@ export function Refuse({ account }: Props) {
           look="danger"
           reasonHint="The seller sees it at the desk, and in an email. Operators see it, too."
           work={async (text) => {
-            await office.refuseAccount(account, { reason: text('reason') })
+            await call('POST /v1/accounts/{role}/{id}/refuse', {
+              params: account,
+              body: { reason: text('reason') },
+            })
             return `${name} is declined.`
           }}
         >
@@ -118,7 +124,10 @@ export function Suspend({ account }: Props) {
           look="danger"
           reasonHint={`The ${account.role} sees it in the account, and in an email. Operators see it, too.`}
           work={async (text) => {
-            await office.suspendAccount(account, { reason: text('reason') })
+            await call('POST /v1/accounts/{role}/{id}/suspend', {
+              params: account,
+              body: { reason: text('reason') },
+            })
             return `${name} is suspended.`
           }}
         >
@@ -153,7 +162,10 @@ export function Reinstate({ account }: Props) {
           verb={verb}
           takesNote
           work={async (text) => {
-            const { standing } = await office.reinstateAccount(account, { note: text('note') })
+            const { standing } = await call('POST /v1/accounts/{role}/{id}/reinstate', {
+              params: account,
+              body: { note: text('note') },
+            })
             return `${name} is reinstated${standing === 'unapproved' ? ', and waits for approval again' : ''}.`
           }}
         >
@@ -190,7 +202,10 @@ function RecoverDialog({ account, onClose }: Props & Closing) {
       fields={['email']}
       onClose={onClose}
       work={async (text) => {
-        const { email } = await office.recoverAccount(account, text('email'))
+        const { email } = await call('POST /v1/accounts/{role}/{id}/recover', {
+          params: account,
+          body: { email: text('email') },
+        })
         return `${email} gets a link to set a password.`
       }}
     >
@@ -237,7 +252,10 @@ function TierDialog({ account, onClose }: Props & Closing) {
       verb="Save"
       onClose={onClose}
       work={async () => {
-        await office.setTier(account.id, tier)
+        await call('PUT /v1/buyers/{id}/tier', {
+          params: { id: account.id },
+          body: { tier },
+        })
         return `${name} is now a ${tier} buyer.`
       }}
     >
@@ -272,7 +290,10 @@ function DeleteDialog({ account, onClose }: Props & Closing) {
       takesNote
       onClose={onClose}
       work={async (text) => {
-        await office.deleteAccount(account, { note: text('note') })
+        await call('POST /v1/accounts/{role}/{id}/delete', {
+          params: account,
+          body: { note: text('note') },
+        })
         return `${name} is being deleted.`
       }}
     >

@@ -4,7 +4,7 @@ import { isGeneratedUsername } from '../../../common/office/mail.ts'
 import type { FoundBody, ManagedAccountBody } from '../../../office/api/bodies.ts'
 import { Badge, Empty } from '../../kit/components.tsx'
 import { capitalized, timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { countOf } from '../overview/waiting.tsx'
 import { Entry, List, type Tab, Tabbed, Words } from '../parts/layout.tsx'
 import { Party } from '../parts/links.tsx'
@@ -61,7 +61,7 @@ export function AccountsPage() {
     count: name === 'waiting' ? countOf('unapprovedSellers') : 0,
     content: (
       <List
-        load={() => office.listAccounts(query)}
+        load={() => call('GET /v1/accounts', { query })}
         row={accountRow}
         empty={
           <Empty {...{ icon, title }}>

@@ -3,7 +3,7 @@ import { Check, VenetianMask } from 'lucide-preact'
 import type { LookAlikeBody, ManagedAccountBody } from '../../../office/api/bodies.ts'
 import { Badge, Empty } from '../../kit/components.tsx'
 import { isolated, timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, Opener } from '../parts/action.tsx'
 import { List } from '../parts/layout.tsx'
 import { Party, uniqueNameOf } from '../parts/links.tsx'
@@ -12,7 +12,7 @@ import { Refuse, Suspend } from './actions.tsx'
 export function LookAlikes() {
   return (
     <List
-      load={() => office.listLookAlikes()}
+      load={() => call('GET /v1/look-alikes')}
       row={(one) => <LookAlike key={one.shop.account.id} {...one} />}
       empty={
         <Empty icon={VenetianMask} title="No names look alike">
@@ -93,7 +93,10 @@ function AcceptName({ account }: { readonly account: ManagedAccountBody }) {
           takesNote
           work={async (text) => {
             const request = { name: account.name, note: text('note') }
-            const { wasListed } = await office.acceptName(account.id, request)
+            const { wasListed } = await call('POST /v1/look-alikes/{id}/accept', {
+              params: { id: account.id },
+              body: request,
+            })
             return wasListed
               ? `The name ${isolated(account.name)} is accepted.`
               : `${name} is no longer on the list.`

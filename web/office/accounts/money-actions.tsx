@@ -7,7 +7,7 @@ import type { AdjustmentRequest } from '../../../office/api/money/requests.ts'
 import { Choice, Field } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { percentText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { AmountField, LineField, Unanswered, useAmount } from '../parts/fields.tsx'
 import { useOnce } from '../parts/once.ts'
@@ -50,7 +50,10 @@ function ReleaseDialog({ sellerId, name, onClose, ...given }: Releasing) {
   // The page reloads by itself, and must not swap the account that the operator is checking.
   const [bank] = useState(given.bank)
   const work = async (): Promise<string> => {
-    await office.releaseBankAccount(sellerId, bank.number)
+    await call('POST /v1/balances/{id}/release', {
+      params: { id: sellerId },
+      body: { number: bank.number },
+    })
     return `Payouts to this account of ${name} do not wait.`
   }
   return (
@@ -74,8 +77,11 @@ function CommissionDialog({ balance, name, onClose }: Props & Closing) {
   const isWrong = text !== '' && ppm === undefined
   const work = async (): Promise<string> => {
     const changed = await (ppm === undefined
-      ? office.resetCommission(sellerId)
-      : office.setCommission(sellerId, percentOf(ppm)))
+      ? call('DELETE /v1/balances/{id}/commission', { params: { id: sellerId } })
+      : call('PUT /v1/balances/{id}/commission', {
+          params: { id: sellerId },
+          body: { percent: percentOf(ppm) },
+        }))
     return `The commission of ${name} is now ${percentText(changed.commissionPercent)}.`
   }
   return (
@@ -112,7 +118,11 @@ function AdjustDialog({ balance: { sellerId, available }, name, onClose }: Props
   const verb = `${direction === 'add' ? 'Add' : 'Take'} ${amount ? moneyText({ amount: Math.abs(amount) }) : ''}`
   const work = async (text: (name: string) => string): Promise<string> => {
     const changed = await send({ amount, reason: text('reason') }, (request, options) =>
-      office.adjustBalance(sellerId, request, options),
+      call('POST /v1/balances/{id}/adjustments', {
+        params: { id: sellerId },
+        body: request,
+        ...options,
+      }),
     )
     return `${name} now has ${moneyText(changed.available)} available.`
   }

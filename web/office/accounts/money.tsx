@@ -1,5 +1,6 @@
 /** The cards about a seller's money. */
 import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
+import { csv, wholeCsv } from '../../../office/api/client.ts'
 import type { ManagedBalanceBody } from '../../../office/api/money/bodies.ts'
 import { leftOutTexts } from '../../../office/api/money/words.ts'
 import { Notice } from '../../kit/components.tsx'
@@ -9,7 +10,7 @@ import { BalanceFigures } from '../../kit/money/balance.tsx'
 import { LedgerEntry } from '../../kit/money/entry.tsx'
 import { Statement, YearlySales } from '../../kit/money/statement.tsx'
 import { percentText, timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { Card, Facts, ListCard } from '../parts/layout.tsx'
 import { uniqueNameOf } from '../parts/links.tsx'
 import { RecordPayment } from '../payouts/debts.tsx'
@@ -21,7 +22,10 @@ import { Adjust, ChangeCommission, Release } from './money-actions.tsx'
 export function SellerMoney({ account }: { readonly account: ManagedAccountBody }) {
   const { id: sellerId, createdAt } = account
   const view = useView('', () =>
-    Promise.all([office.getBalance(sellerId), office.listPayouts({ sellerId, limit: 5 })]),
+    Promise.all([
+      call('GET /v1/balances/{id}', { params: { id: sellerId } }),
+      call('GET /v1/payouts', { query: { sellerId, limit: 5 } }),
+    ]),
   )
   return (
     <Loaded from={view}>
@@ -81,7 +85,12 @@ function Terms({ balance, name }: { readonly balance: ManagedBalanceBody; readon
 type Props = { readonly sellerId: number }
 
 export function Ledger({ sellerId }: Props) {
-  const view = useView('', () => office.listEntries(sellerId, { limit: 20 }))
+  const view = useView('', () =>
+    call('GET /v1/balances/{id}/entries', {
+      params: { id: sellerId },
+      query: { limit: 20 },
+    }),
+  )
   return (
     <Loaded from={view}>
       {(first) => (
@@ -102,12 +111,26 @@ export function SellerStatement({ sellerId, since }: Props & { readonly since: s
       <Statement
         since={since}
         name={`statement-${sellerId}`}
-        load={(month) => asOperator(() => office.getSellerStatement(sellerId, month))}
+        load={(month) =>
+          asOperator(() =>
+            call('GET /v1/balances/{id}/statements/{month}', {
+              ...csv,
+              params: { id: sellerId, month },
+            }).then(wholeCsv),
+          )
+        }
       />
       <YearlySales
         since={since}
         name={`sales-${sellerId}`}
-        load={(year) => asOperator(() => office.getYearlySales(sellerId, year))}
+        load={(year) =>
+          asOperator(() =>
+            call('GET /v1/balances/{id}/yearly-sales/{year}', {
+              ...csv,
+              params: { id: sellerId, year: String(year) },
+            }).then(wholeCsv),
+          )
+        }
       />
     </div>
   )

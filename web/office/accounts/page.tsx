@@ -5,7 +5,7 @@ import { Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { capitalized, isolated, timeText } from '../../kit/words.ts'
 import { itemRow } from '../items/list.tsx'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { Card, Detail, Facts, ListCard, Missing, Tabs, Words } from '../parts/layout.tsx'
 import { nameOf } from '../parts/links.tsx'
 import { actionRow } from '../audit-log.tsx'
@@ -28,7 +28,9 @@ const refreshEveryMs = 3_000
 
 const pageOf = (role: AccountRole) =>
   function AccountPage({ id }: { readonly id: string }) {
-    const view = useView(id, () => office.getAccount({ role, id: Number(id) }))
+    const view = useView(id, () =>
+      call('GET /v1/accounts/{role}/{id}', { params: { role, id: Number(id) } }),
+    )
     const account = view.value?.account
     const isChanging = account?.isUntold || (account?.deletion ?? 'done') !== 'done'
     useRefresh(view, isChanging ? refreshEveryMs : undefined)

@@ -1,9 +1,10 @@
 /** Hiding an item, undoing that, and dismissing its reports. */
 import { Eye, EyeOff, FlagOff } from 'lucide-preact'
 import type { ManagedItemBody } from '../../../office/api/bodies.ts'
+import { slow } from '../../../office/api/client.ts'
 import { Tick } from '../../kit/components.tsx'
 import { abridged, counted, isolated } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, Opener } from '../parts/action.tsx'
 
 type Props = { readonly item: ManagedItemBody; readonly variants: readonly ManagedItemBody[] }
@@ -40,7 +41,11 @@ export function Hide({ item, variants }: Props) {
           reasonHint={`${owner} Buyers do not.`}
           work={async (text) => {
             const request = { reason: text('reason'), wholeListing: text('wholeListing') !== '' }
-            const { items } = await office.hideItem(item.id, request)
+            const { items } = await call('POST /v1/items/{id}/hide', {
+              ...slow,
+              params: { id: item.id },
+              body: request,
+            })
             return `${subjectOf(item, items)} hidden.`
           }}
         >
@@ -71,7 +76,11 @@ export function Unhide({ item, variants }: Props) {
           takesNote
           work={async (text) => {
             const request = { note: text('note'), wholeListing: text('wholeListing') !== '' }
-            const { items } = await office.unhideItem(item.id, request)
+            const { items } = await call('POST /v1/items/{id}/unhide', {
+              ...slow,
+              params: { id: item.id },
+              body: request,
+            })
             const isStillHidden = items.some(({ hidden }) => hidden !== undefined)
             const isKeptBack = items.some(({ isDraft, onHoliday }) => isDraft || onHoliday)
             const free = isKeptBack ? 'no longer hidden' : 'back in the shop'
@@ -96,7 +105,11 @@ export function Dismiss({ id, name }: { readonly id: string; readonly name: stri
           verb="Dismiss them"
           takesNote
           work={async (text) => {
-            const { reportsClosed } = await office.dismissReports(id, { note: text('note') })
+            const { reportsClosed } = await call('POST /v1/items/{id}/dismiss-reports', {
+              ...slow,
+              params: { id },
+              body: { note: text('note') },
+            })
             return `${counted(reportsClosed, 'report')} dismissed.`
           }}
         >

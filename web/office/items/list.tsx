@@ -5,7 +5,7 @@ import { Badge, Empty } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { Picture } from '../../kit/picture.tsx'
 import { counted, timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { countOf } from '../overview/waiting.tsx'
 import { Entry, List, Tabbed, Words } from '../parts/layout.tsx'
 import { ItemLink, Seller } from '../parts/links.tsx'
@@ -15,7 +15,7 @@ import { Reporter } from './reporter.tsx'
 export function ItemsPage() {
   const newest = (
     <List
-      load={() => office.listItems()}
+      load={() => call('GET /v1/items')}
       row={itemRow}
       empty={
         <Empty icon={Package} title="There are no products yet">
@@ -26,7 +26,7 @@ export function ItemsPage() {
   )
   const reported = (
     <List
-      load={() => office.listReports()}
+      load={() => call('GET /v1/reports')}
       row={reportRow}
       empty={
         <Empty icon={Flag} title="No product is reported">
@@ -39,7 +39,7 @@ export function ItemsPage() {
   )
   const hidden = (
     <List
-      load={() => office.listItems({ which: 'hidden' })}
+      load={() => call('GET /v1/items', { query: { which: 'hidden' } })}
       row={itemRow}
       empty={
         <Empty icon={EyeOff} title="No product is hidden">

@@ -6,7 +6,7 @@ import { Heading } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { Picture } from '../../kit/picture.tsx'
 import { capitalized, isolated, labelOf, timeText } from '../../kit/words.ts'
-import { categoryNames, office, site } from '../office.ts'
+import { call, categoryNames, site } from '../office.ts'
 import { Card, Detail, Entry, Facts, ListCard, Outside, Words, whole } from '../parts/layout.tsx'
 import { Seller } from '../parts/links.tsx'
 import { useView } from '../views.ts'
@@ -18,7 +18,10 @@ type Props = { readonly item: ManagedItemBody }
 
 export function ItemPage({ id }: { readonly id: string }) {
   return (
-    <Detail title="Product" from={useView(id, () => office.getItem(id))}>
+    <Detail
+      title="Product"
+      from={useView(id, () => call('GET /v1/items/{id}', { params: { id } }))}
+    >
       {(detail) => <Item {...detail} />}
     </Detail>
   )

@@ -4,7 +4,7 @@ import type { DueMailBody, KeptMailBody } from '../../../office/api/marketplace-
 import { Badge, Button, Empty, Notice } from '../../kit/components.tsx'
 import { Loaded } from '../../kit/loading.tsx'
 import { capitalized, counted, timeText } from '../../kit/words.ts'
-import { office, site } from '../office.ts'
+import { call, site } from '../office.ts'
 import { countOf } from '../overview/waiting.tsx'
 import { Problem, useWork } from '../parts/action.tsx'
 import { Entry, List, Missing, Tabbed } from '../parts/layout.tsx'
@@ -19,7 +19,7 @@ const ownSites = [site.shopUrl, site.deskUrl].filter((url) => url !== null)
 export function MailPage() {
   const outbox = (
     <List
-      load={() => office.listOutbox()}
+      load={() => call('GET /v1/outbox')}
       row={keptRow}
       reloadsOnReturn
       empty={
@@ -72,7 +72,7 @@ function keptRow({ messageId, keptAt, account, isGivenUp, canResend, mail }: Kep
 
 function Resend({ messageId }: { readonly messageId: string }) {
   const { isBusy, error, submit } = useWork(async () => {
-    await office.resendMail(messageId)
+    await call('POST /v1/mails', { body: { messageId } })
     return 'The email is being sent again.'
   })
   return (
@@ -105,7 +105,7 @@ function MailText({ text }: { readonly text: string }) {
 }
 
 function Due() {
-  const view = useView('', office.listDueMails)
+  const view = useView('', () => call('GET /v1/mails'))
   useRefresh(view, refreshEveryMs)
   return (
     <Loaded from={view}>

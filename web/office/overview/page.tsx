@@ -6,7 +6,7 @@ import { Heading } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { moneyText, settings } from '../../kit/market.ts'
 import { counted, dayText } from '../../kit/words.ts'
-import { office, site } from '../office.ts'
+import { call, site } from '../office.ts'
 import { Card, Missing, Outside } from '../parts/layout.tsx'
 import { useRefresh, useView } from '../views.ts'
 import { refreshEveryMs, WaitingCard } from './waiting.tsx'
@@ -20,8 +20,10 @@ const { timeZone } = new Intl.DateTimeFormat().resolvedOptions()
 
 export function OverviewPage() {
   const [days, setDays] = useState<Period>(30)
-  const overview = useView(String(days), () => office.overview({ days, timeZone }))
-  const clusterPage = useView('', office.links).value?.clusterPage
+  const overview = useView(String(days), () =>
+    call('GET /v1/overview', { query: { days, timeZone } }),
+  )
+  const clusterPage = useView('', () => call('GET /v1/links')).value?.clusterPage
   useRefresh(overview, refreshEveryMs)
   const choice = (
     <Choice

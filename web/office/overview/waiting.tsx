@@ -23,7 +23,7 @@ import { useEffect } from 'preact/hooks'
 import type { OverviewBody } from '../../../office/api/marketplace-bodies.ts'
 import { moneyText } from '../../kit/market.ts'
 import { counted, listed } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { Card } from '../parts/layout.tsx'
 import { useRefresh, useView } from '../views.ts'
 
@@ -42,7 +42,7 @@ export const countOf = (
 
 /** Keeps the counts up to date for as long as it is rendered. */
 export function WatchWaiting() {
-  const view = useView('', () => office.overview({ days: 7 }))
+  const view = useView('', () => call('GET /v1/overview', { query: { days: 7 } }))
   useRefresh(view, refreshEveryMs)
   useEffect(() => {
     latest.value = view.value?.waiting

@@ -9,11 +9,12 @@ import {
   resumedLines,
   revokedText,
 } from '../../../integrations/consortium/views.ts'
+import { slow } from '../../../office/api/client.ts'
 import { Button, Dialog, Field, Notice, TextArea } from '../../kit/components.tsx'
 import { toastProblem } from '../../kit/frame.tsx'
 import { Loaded, useAction } from '../../kit/loading.tsx'
 import { counted } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing } from '../parts/action.tsx'
 import { act, useView } from '../views.ts'
 
@@ -22,7 +23,7 @@ type OfPartner = Closing & { readonly partner: PartnerView; readonly overview: O
 const title = 'Add a partner'
 
 export function AddPartner({ onClose }: Closing) {
-  const own = useView('', office.getOwnLine)
+  const own = useView('', () => call('GET /v1/line'))
   if (own.value === undefined) {
     return (
       <Dialog {...{ title, onClose }}>
@@ -42,7 +43,10 @@ function ChooseName({ onNamed, onClose }: Closing & { onNamed(): void }) {
       verb="Continue"
       onDone={onNamed}
       work={async (text) => {
-        const { name } = await office.nameMarketplace(text('name').trim())
+        const { name } = await call('POST /v1/name', {
+          ...slow,
+          body: { name: text('name').trim() },
+        })
         return `This marketplace is called ${name}.`
       }}
     >
@@ -61,7 +65,9 @@ function SwapLines({ ownLine, onClose }: Closing & { readonly ownLine: string })
     <ActionDialog
       {...{ title, onClose }}
       verb="Add"
-      work={async (text) => `${(await office.addPartner(text('line'))).name} is a partner.`}
+      work={async (text) =>
+        `${(await call('POST /v1/partners', { ...slow, body: { line: text('line') } })).name} is a partner.`
+      }
     >
       <TextArea
         label="Our line"
@@ -94,7 +100,11 @@ export function ChangePartner({
       work={async (text) => {
         const urls = text('urls').split(/\s+/).filter(Boolean)
         const limits = { units: text('units'), ...(text('debt') && { debt: text('debt') }) }
-        await office.changePartner(name, { urls, key: text('key').trim(), ...limits })
+        await call('POST /v1/partners/{name}/change', {
+          ...slow,
+          params: { name },
+          body: { urls, key: text('key').trim(), ...limits },
+        })
         return `${name} is changed.`
       }}
     >
@@ -125,7 +135,12 @@ export function RevokePartner({ partner: { name, unitsHeld }, onClose }: OfPartn
       title={`Revoke ${name}?`}
       verb="Free its units"
       onClose={onClose}
-      work={async () => revokedText(name, await office.revokePartner(name))}
+      work={async () =>
+        revokedText(
+          name,
+          await call('POST /v1/partners/{name}/revoke', { ...slow, params: { name } }),
+        )
+      }
     >
       <p>
         This frees the {counted(unitsHeld, 'unit')} that it holds, and takes its products out of the
@@ -143,7 +158,12 @@ export function RemovePartner({ partner: { name }, onClose }: OfPartner) {
       verb="End the trade"
       look="danger"
       onClose={onClose}
-      work={async () => removedText(name, await office.removePartner(name))}
+      work={async () =>
+        removedText(
+          name,
+          await call('POST /v1/partners/{name}/remove', { ...slow, params: { name } }),
+        )
+      }
     >
       <p>
         This ends all trade with {name}, takes its products out of the shop, and frees the units
@@ -156,7 +176,7 @@ export function RemovePartner({ partner: { name }, onClose }: OfPartner) {
 export function PausedNotice({ partners }: Pick<Overview, 'partners'>) {
   const { isBusy, run } = useAction(toastProblem)
   const [told, setTold] = useState<Resumed>()
-  const resume = () => run(async () => setTold(await act(office.resumePartners)))
+  const resume = () => run(async () => setTold(await act(() => call('POST /v1/resume', slow))))
   const button = (
     <Button isBusy={isBusy} onClick={resume}>
       Resume trade

@@ -9,10 +9,11 @@ import {
   overruledText,
   type PartnerView,
 } from '../../../integrations/consortium/views.ts'
+import { slow } from '../../../office/api/client.ts'
 import { Badge, Button, Empty, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded } from '../../kit/loading.tsx'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { useRefresh, useView } from '../views.ts'
 import {
   AddPartner,
@@ -27,7 +28,7 @@ import './partners.css'
 const refreshEveryMs = 2_000
 
 export function PartnersPage() {
-  const overview = useView('', office.listPartners)
+  const overview = useView('', () => call('GET /v1/partners', slow))
   const [isAdding, setAdding] = useState(false)
   useRefresh(overview, refreshEveryMs)
   return (

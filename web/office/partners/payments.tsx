@@ -2,11 +2,12 @@
 import { Plus } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import type { PaidStatement } from '../../../integrations/consortium/views.ts'
+import { slow } from '../../../office/api/client.ts'
 import type { PartnerPaymentRequest } from '../../../office/api/money/requests.ts'
 import { Choice } from '../../kit/components.tsx'
 import { amountText } from '../../kit/market.ts'
 import { timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { AmountField, LineField, Unanswered, useAmount } from '../parts/fields.tsx'
 import { Card, Entry } from '../parts/layout.tsx'
@@ -59,7 +60,13 @@ function PaymentDialog({ statement, onClose }: Props & Closing) {
   const work = async (text: (name: string) => string): Promise<string> => {
     const payment = await send(
       { direction, amount, reference: text('reference') },
-      (request, options) => office.recordPartnerPayment({ name: partner, month }, request, options),
+      (request, options) =>
+        call('POST /v1/partners/{name}/statements/{month}/payments', {
+          ...slow,
+          params: { name: partner, month },
+          body: request,
+          ...options,
+        }),
     )
     return `The payment of ${money(Math.abs(payment.amount))} is recorded.`
   }

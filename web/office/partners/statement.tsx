@@ -7,18 +7,21 @@ import {
   paidText,
   postageText,
 } from '../../../integrations/consortium/views.ts'
+import { slow } from '../../../office/api/client.ts'
 import { Field, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded } from '../../kit/loading.tsx'
 import { counted } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { useView } from '../views.ts'
 import { moneyIn } from './money.ts'
 import { Payments } from './payments.tsx'
 
 export function StatementPage({ id: name }: { readonly id: string }) {
   const [month, setMonth] = useState(monthOf(Date.now()))
-  const statement = useView(`${name} ${month}`, () => office.getStatement(name, month))
+  const statement = useView(`${name} ${month}`, () =>
+    call('GET /v1/partners/{name}/statements/{month}', { ...slow, params: { name, month } }),
+  )
   return (
     <>
       <Heading title={`Statement with ${name}`} />

@@ -11,7 +11,7 @@ import { SEPA_CURRENCY, warningTexts } from '../../../office/api/money/words.ts'
 import { Choice, Notice, Tick } from '../../kit/components.tsx'
 import { saveFile } from '../../kit/save-file.ts'
 import { isolated, timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { Party } from '../parts/links.tsx'
 import { reloadViews } from '../views.ts'
@@ -139,7 +139,10 @@ function FetchDialog({
       ...(purpose.kind === 'again' && { file: purpose.file.name }),
       ...(purpose.kind === 'replace' && { replaces: purpose.file.name }),
     }
-    const file = await office.fetchBankFile(run.id, request).catch((error) => {
+    const file = await call('POST /v1/payout-runs/{id}/file', {
+      params: { id: run.id },
+      body: request,
+    }).catch((error) => {
       // Somebody else may have been faster. Then this dialog must say who.
       reloadViews()
       throw error

@@ -7,7 +7,7 @@ import type { SellerPaymentRequest } from '../../../office/api/money/requests.ts
 import { Field } from '../../kit/components.tsx'
 import { amountText, moneyText } from '../../kit/market.ts'
 import { fieldProblem } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { AmountField, Unanswered, useAmount } from '../parts/fields.tsx'
 import { Card } from '../parts/layout.tsx'
@@ -16,7 +16,8 @@ import { useView } from '../views.ts'
 import { BankAccount } from './rows.tsx'
 
 export function Debts({ sums: { debts, debtors } }: { readonly sums: SumsBody }) {
-  const bank = useView('', () => office.getBalance(HOUSE_SELLER)).value?.bank
+  const bank = useView('', () => call('GET /v1/balances/{id}', { params: { id: HOUSE_SELLER } }))
+    .value?.bank
   return (
     <Card title="Owed to you">
       <div class="row spread">
@@ -49,7 +50,7 @@ const bankFields = [
 function BankDialog({ onClose }: Closing) {
   const work = async (text: (name: string) => string): Promise<string> => {
     const [holder, number, bankCode] = [text('holder'), text('number'), text('bankCode')]
-    await office.setOwnBankAccount({ holder, number, bankCode })
+    await call('PUT /v1/bank-account', { body: { holder, number, bankCode } })
     return 'Sellers who owe you something now see this account.'
   }
   const fields = bankFields.map(([name]) => name)
@@ -88,7 +89,11 @@ function PaymentDialog({ balance: { sellerId, available }, name, onClose }: Prop
   const { amount = 0 } = typed
   const work = async (text: (name: string) => string): Promise<string> => {
     const now = await send({ amount, reference: text('reference') }, (request, options) =>
-      office.recordSellerPayment(sellerId, request, options),
+      call('POST /v1/balances/{id}/payments', {
+        params: { id: sellerId },
+        body: request,
+        ...options,
+      }),
     )
     const rest = { amount: -now.available.amount }
     return rest.amount > 0 ? `${name} still owes ${moneyText(rest)}.` : `${name} owes nothing.`

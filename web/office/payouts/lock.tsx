@@ -8,7 +8,7 @@ import { IgnoredColumns } from '../../kit/ignored-columns.tsx'
 import { Loaded } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { counted, fieldProblem, sentence } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { AmountField, LineField, useAmount } from '../parts/fields.tsx'
 import { Card, Step } from '../parts/layout.tsx'
@@ -16,7 +16,7 @@ import { useView } from '../views.ts'
 import { countText, runRow } from './rows.tsx'
 
 export function Lock() {
-  const view = useView('', office.getPayoutLock)
+  const view = useView('', () => call('GET /v1/payout-lock'))
   const [entered, setEntered] = useState<PayoutsEnteredBody>()
   const entering = (
     <>
@@ -88,7 +88,7 @@ function FileDialog({ onEntered, onClose }: FileProps) {
   const isTooLarge = (file?.size ?? 0) > BANK_FILE_MAX_BYTES
   const work = async (text: (name: string) => string): Promise<string> => {
     const request = { base64: await base64Of(file as File), total, reference: text('reference') }
-    const done = await office.enterBankFile(request)
+    const done = await call('POST /v1/payout-lock/files', { body: request })
     onEntered(done)
     const { entered, known } = done
     const before = known > 0 ? ` Agora knew ${known.toLocaleString()} already.` : ''
@@ -137,7 +137,9 @@ function PayoutDialog({ onClose }: Closing) {
   const { amount = 0 } = typed
   const work = async (text: (name: string) => string): Promise<string> => {
     const request = { id: text('id'), amount, reference: text('reference') }
-    const { payout, isChanged } = await office.enterPayout(request)
+    const { payout, isChanged } = await call('POST /v1/payout-lock/payouts', {
+      body: request,
+    })
     return isChanged
       ? `Payout ${payout.id} of ${moneyText(payout.amount)} is booked as paid.`
       : `Payout ${payout.id} was already marked as ${payout.state}.`
@@ -185,7 +187,7 @@ function Unlock() {
           verb="Unlock payouts"
           look="danger"
           work={async () => {
-            await office.unlockPayouts()
+            await call('POST /v1/payout-lock/unlock', { body: { isConfirmed: true } })
             return 'Payouts are unlocked.'
           }}
         >

@@ -7,7 +7,7 @@ import type { NewRunRequest } from '../../../office/api/money/requests.ts'
 import { Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { counted, sentence } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { AmountField, Unanswered, useAmount } from '../parts/fields.tsx'
 import { payoutsPath } from '../parts/links.tsx'
@@ -46,7 +46,9 @@ function RunDialog({ sums, runs, onClose }: Props & Closing) {
   const isReady = sums.payableSellers > 0 && (!hasMinimum || minimum.amount !== undefined)
   const unmarked = runs.reduce((sum, { counts }) => sum + counts.open.payouts, 0)
   const work = async (): Promise<string> => {
-    const made = await send({ minimum: minimum.amount ?? 1 }, office.makeRun)
+    const made = await send({ minimum: minimum.amount ?? 1 }, (body, options) =>
+      call('POST /v1/payout-runs', { body, ...options }),
+    )
     if (made.nothingToPay === null) route(payoutsPath(made.run.id))
     return madeText(made)
   }

@@ -11,7 +11,7 @@ import type { PayingRequest } from '../../../office/api/money/requests.ts'
 import { Notice, Tick } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { counted } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { LineField } from '../parts/fields.tsx'
 import { uniqueNameOf } from '../parts/links.tsx'
@@ -74,7 +74,10 @@ function FilePaidDialog(props: RunProps & Closing & { readonly file: RunFileBody
   const open = file?.open ?? counts.open
   const others = counts.open.payouts - open.payouts
   const work = async (text: (name: string) => string): Promise<string> => {
-    const { marked } = await office.markRunPaid(id, { ...paying(text), files: file && [file.name] })
+    const { marked } = await call('POST /v1/payout-runs/{id}/paid', {
+      params: { id },
+      body: { ...paying(text), files: file && [file.name] },
+    })
     return marked === 0
       ? 'None of these payouts is open.'
       : `You have marked ${counted(marked, 'payout')} as paid.`
@@ -157,7 +160,14 @@ function PaidDialog({ payout, detail, onClose }: Props & Closing) {
       verb={`Mark ${moneyText(payout.amount)} as paid`}
       fields={['reference']}
       onClose={onClose}
-      work={async (text) => markedText(await office.markPayoutPaid(payout.id, paying(text)))}
+      work={async (text) =>
+        markedText(
+          await call('POST /v1/payouts/{id}/paid', {
+            params: { id: payout.id },
+            body: paying(text),
+          }),
+        )
+      }
     >
       {({ error }) => (
         <Paying what={payoutText(payout)} lacksFile={!mayBeSent(payout, detail)} error={error} />
@@ -174,7 +184,12 @@ function BouncedDialog({ payout, onClose }: Props & Closing) {
       look="danger"
       onClose={onClose}
       work={async (text) =>
-        markedText(await office.markPayoutBounced(payout.id, { reason: text('reason') }))
+        markedText(
+          await call('POST /v1/payouts/{id}/bounced', {
+            params: { id: payout.id },
+            body: { reason: text('reason') },
+          }),
+        )
       }
     >
       {({ error }) => (
@@ -194,7 +209,12 @@ function BouncedDialog({ payout, onClose }: Props & Closing) {
 function CancelDialog({ payout, detail, onClose }: Props & Closing) {
   const work = async (text: (name: string) => string): Promise<string> => {
     const request = { reason: text('reason'), isUnsent: text('isUnsent') !== '' }
-    return markedText(await office.cancelPayout(payout.id, request))
+    return markedText(
+      await call('POST /v1/payouts/{id}/cancelled', {
+        params: { id: payout.id },
+        body: request,
+      }),
+    )
   }
   return (
     <ActionDialog

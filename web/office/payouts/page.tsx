@@ -1,6 +1,7 @@
 /** The section about sellers' money: what is owed, whom a run would pay, and the runs so far. */
 import { Banknote, Wallet } from 'lucide-preact'
 import { HOUSE_SELLER } from '../../../common/ids.ts'
+import { csv, wholeCsv } from '../../../office/api/client.ts'
 import type {
   LeftOutBody,
   ManagedBalanceBody,
@@ -16,7 +17,7 @@ import { isPickupOnly } from '../../kit/payment-mode.tsx'
 import { YearlyFile } from '../../kit/money/statement.tsx'
 import { capitalized, counted, percentText } from '../../kit/words.ts'
 import { Ledger, SellerStatement } from '../accounts/money.tsx'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { refreshEveryMs } from '../overview/waiting.tsx'
 import { Card, Entry, List, ListCard, Missing, Sums, Tabbed, whole } from '../parts/layout.tsx'
 import { Payee, uniqueNameOf } from '../parts/links.tsx'
@@ -30,7 +31,7 @@ import { payoutRow, runRow } from './rows.tsx'
 export function PayoutsPage() {
   const balances = (
     <List
-      load={() => office.listBalances({ limit: 50 })}
+      load={() => call('GET /v1/balances', { query: { limit: 50 } })}
       row={balanceRow}
       empty={
         <Empty icon={Wallet} title="No seller has a balance yet">
@@ -41,7 +42,7 @@ export function PayoutsPage() {
   )
   const open = (
     <List
-      load={() => office.listPayouts({ state: 'open', limit: 50 })}
+      load={() => call('GET /v1/payouts', { query: { state: 'open', limit: 50 } })}
       row={(payout) => payoutRow(payout)}
       empty={
         <Empty icon={Banknote} title="No payout is open">
@@ -67,7 +68,10 @@ const LEFT_OUT_MAX = 100
 
 function Runs() {
   const view = useView('', () =>
-    Promise.all([office.getSums(), office.listRuns({ limit: RUNS_MAX })]),
+    Promise.all([
+      call('GET /v1/sums'),
+      call('GET /v1/payout-runs', { query: { limit: RUNS_MAX } }),
+    ]),
   )
   useRefresh(view, refreshEveryMs)
   return (
@@ -220,7 +224,13 @@ function YearlyReport() {
       title="Yearly report"
       name="report"
       since={firstYear()}
-      load={(year) => asOperator(() => office.getYearlyReport(year))}
+      load={(year) =>
+        asOperator(() =>
+          call('GET /v1/yearly-reports/{year}', { ...csv, params: { year: String(year) } }).then(
+            wholeCsv,
+          ),
+        )
+      }
     >
       A CSV file for your accountant and for a platform’s tax report, such as DAC7. It has each
       seller’s legal details and bank account, and for each quarter the sales, refunds, commission,

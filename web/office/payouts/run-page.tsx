@@ -8,7 +8,7 @@ import { Heading } from '../../kit/frame.tsx'
 import { Loaded } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { capitalized, timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { Problem, useWork } from '../parts/action.tsx'
 import { Card, Detail, ListCard, Step, Sums } from '../parts/layout.tsx'
 import { payoutsPath } from '../parts/links.tsx'
@@ -20,7 +20,12 @@ import { countText, payoutRow, RunBadges } from './rows.tsx'
 
 export function RunPage({ id }: { readonly id: string }) {
   const { runId, sellerId } = parsePayoutId(id) ?? { runId: id, sellerId: undefined }
-  const view = useView(runId, () => Promise.all([office.getRun(runId), office.getPayoutLock()]))
+  const view = useView(runId, () =>
+    Promise.all([
+      call('GET /v1/payout-runs/{id}', { params: { id: runId } }),
+      call('GET /v1/payout-lock'),
+    ]),
+  )
   return (
     <Detail title="Run" from={view}>
       {([detail, { isLocked }]) => (
@@ -98,7 +103,9 @@ function Next({ detail }: Props) {
 }
 
 function Interrupted({ run }: { readonly run: RunBody }) {
-  const { isBusy, error, submit } = useWork(async () => madeText(await office.finishRun(run.id)))
+  const { isBusy, error, submit } = useWork(async () =>
+    madeText(await call('POST /v1/payout-runs/{id}/finish', { params: { id: run.id } })),
+  )
   return (
     <>
       <Notice
@@ -122,7 +129,9 @@ function Payouts({ detail, sellerId }: Props & { readonly sellerId: number | und
   const [chosen, setChosen] = useState('')
   const states = payoutStates.filter((one) => counts[one].payouts > 0)
   const state: PayoutState | undefined = states.find((one) => one === chosen)
-  const view = useView(`${state}`, () => office.listPayouts({ runId, sellerId, state, limit: 100 }))
+  const view = useView(`${state}`, () =>
+    call('GET /v1/payouts', { query: { runId, sellerId, state, limit: 100 } }),
+  )
   const row = (payout: ManagedPayoutBody) => payoutRow(payout, <Marking {...{ payout, detail }} />)
   const filter = states.length > 1 && (
     <Choice

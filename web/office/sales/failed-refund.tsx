@@ -6,7 +6,7 @@ import { Field, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { RefundNotices } from '../../kit/refunds/notices.tsx'
 import { fieldProblem } from '../../kit/words.ts'
-import { office, site } from '../office.ts'
+import { call, site } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { followOrder } from './outcome.ts'
 
@@ -38,7 +38,9 @@ function ProblemsLink() {
 function RetryDialog({ order, onClose }: Props & Closing) {
   const total = order.owed?.amount ?? 0
   const work = async (): Promise<undefined> =>
-    followOrder(await office.repeatRefunds(order.id), { total })
+    followOrder(await call('POST /v1/orders/{id}/repayment', { params: { id: order.id } }), {
+      total,
+    })
   return (
     <ActionDialog title="Try the refund again?" verb="Try again" {...{ work, onClose }}>
       <p>The payment service is asked once more to refund {moneyText({ amount: total })}.</p>
@@ -53,7 +55,13 @@ function RecordDialog({ order, onClose }: Props & Closing) {
   const work = async (text: (name: string) => string): Promise<undefined> => {
     const request = { isPaidElsewhere: true, reference: text('reference') }
     const success = `${owed} for order ${order.id} is recorded as paid.`
-    return followOrder(await office.repeatRefunds(order.id, request), { total, success })
+    return followOrder(
+      await call('POST /v1/orders/{id}/repayment', {
+        params: { id: order.id },
+        body: request,
+      }),
+      { total, success },
+    )
   }
   return (
     <ActionDialog

@@ -8,7 +8,7 @@ import { Badge, Empty } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { OrderBadges } from '../../kit/orders.tsx'
 import { abridged, isolated, timeText } from '../../kit/words.ts'
-import { office, site } from '../office.ts'
+import { call, site } from '../office.ts'
 import { countOf } from '../overview/waiting.tsx'
 import { Entry, List, type Tab, Tabbed } from '../parts/layout.tsx'
 import { Party, PurchaseLink, Seller } from '../parts/links.tsx'
@@ -60,7 +60,7 @@ export function SalesPage() {
     count: which === 'review' ? countOf('reviews') : 0,
     content: (
       <List
-        load={() => office.listPurchases({ which })}
+        load={() => call('GET /v1/purchases', { query: { which } })}
         row={purchaseRow}
         empty={
           <Empty {...{ icon, title }}>
@@ -72,7 +72,7 @@ export function SalesPage() {
   }))
   const orders = (
     <List
-      load={() => office.listOrders()}
+      load={() => call('GET /v1/orders')}
       row={orderRow}
       empty={
         <Empty icon={Truck} title="There are no orders yet">
@@ -148,7 +148,7 @@ function WaitingOrders() {
         <section key={waiting} class="stack" aria-label={title}>
           <h2>{title}</h2>
           <List
-            load={() => office.listOrders({ waiting })}
+            load={() => call('GET /v1/orders', { query: { waiting } })}
             row={orderRow}
             empty={<p class="muted">{none}</p>}
           />

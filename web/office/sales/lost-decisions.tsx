@@ -2,12 +2,13 @@
 import { Check as Tick, HandCoins, Plus, Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { HOUSE_SELLER } from '../../../common/ids.ts'
+import { slow } from '../../../office/api/client.ts'
 import type { LostDecisionBody, LostPaymentBody } from '../../../office/api/money/lost-payments.ts'
 import { Button, Check } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { MoneyField, moneyFrom } from '../../kit/money-field.tsx'
 import { capitalized } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { Sums } from '../parts/layout.tsx'
 import { uniqueNameOf } from '../parts/links.tsx'
@@ -37,7 +38,13 @@ function RefundDialog({ lost: { id, amount, lines }, onClose }: Props & Closing)
       takesNote
       onClose={onClose}
       work={async (text) =>
-        outcomeText(await office.refundLostPayment(id, { note: text('note'), restock }))
+        outcomeText(
+          await call('POST /v1/lost-payments/{id}/refund', {
+            ...slow,
+            params: { id },
+            body: { note: text('note'), restock },
+          }),
+        )
       }
     >
       <p>
@@ -80,7 +87,13 @@ function KeepDialog({ lost, onClose }: Props & Closing) {
   const isComplete = rest === 0 && typed.every(({ sellerId }) => sellerId !== '')
   const work = async (text: (name: string) => string): Promise<string> => {
     const named = mustName && { shares: shares.filter((share) => share.amount > 0) }
-    return outcomeText(await office.keepLostPayment(id, { note: text('note'), ...named }))
+    return outcomeText(
+      await call('POST /v1/lost-payments/{id}/keep', {
+        ...slow,
+        params: { id },
+        body: { note: text('note'), ...named },
+      }),
+    )
   }
   return (
     <ActionDialog
@@ -167,7 +180,12 @@ export function WriteOff({ lost: { id, amount } }: Props) {
           verb={`Write off ${moneyText(amount)}`}
           takesNote
           work={async (text) =>
-            outcomeText(await office.writeOffLostRefund(id, { note: text('note') }))
+            outcomeText(
+              await call('POST /v1/lost-payments/{id}/write-off', {
+                params: { id },
+                body: { note: text('note') },
+              }),
+            )
           }
         >
           <p>

@@ -1,10 +1,11 @@
 /** The payments and refunds whose records a restore has lost, until the operator has decided them. */
 import { CircleCheck } from 'lucide-preact'
+import { slow } from '../../../office/api/client.ts'
 import type { LostPaymentBody } from '../../../office/api/money/lost-payments.ts'
 import { Badge, Empty } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { Facts, List, Missing, Outside, TallEntry } from '../parts/layout.tsx'
 import { ItemLink, Party, PurchaseLink } from '../parts/links.tsx'
 import { Keep, Refund, WriteOff } from './lost-decisions.tsx'
@@ -15,7 +16,14 @@ export function LostPayments() {
       <p>If a restore loses a purchase that was paid, its payment shows up here.</p>
     </Empty>
   )
-  return <List load={() => office.listLostPayments()} reloadsOnReturn row={lostRow} empty={none} />
+  return (
+    <List
+      load={() => call('GET /v1/lost-payments', slow)}
+      reloadsOnReturn
+      row={lostRow}
+      empty={none}
+    />
+  )
 }
 
 const titles: Readonly<Record<LostPaymentBody['kind'], string>> = {

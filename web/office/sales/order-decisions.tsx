@@ -16,7 +16,7 @@ import { moneyText } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
 import { useOrderRefund } from '../../kit/refunds/order-fields.tsx'
 import { useReturnRefund } from '../../kit/refunds/return-fields.tsx'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { Unanswered } from '../parts/fields.tsx'
 import { isUnanswered, useOnce } from '../parts/once.ts'
@@ -58,7 +58,11 @@ function RefundDialog({ order, onClose }: Props & Closing) {
   const work = async (text: (name: string) => string): Promise<string | undefined> => {
     const wanted = { total: 0, ...chosen, ...repeat.again, remark: text('remark') }
     const decided = await send(wanted, ({ total: _, ...request }, options) =>
-      office.refundOrder(order.id, request, options),
+      call('POST /v1/orders/{id}/refunds', {
+        params: { id: order.id },
+        body: request,
+        ...options,
+      }),
     ).catch(repeat.notice)
     const isAsked = order.soldBy && (earlier ?? chosen)?.open
     return isAsked
@@ -130,7 +134,10 @@ function VerdictDialog({
     : `The seller keeps the ${hasGotPart(claim) ? 'rest' : 'money'}.`
   const work = async (text: (name: string) => string): Promise<string | undefined> => {
     const verdict = { state, verdict: text('verdict'), ...(isRefund && refund) }
-    const decided = await office.decideReturn({ orderId: order.id, number: claim.number }, verdict)
+    const decided = await call('PATCH /v1/orders/{id}/returns/{number}', {
+      params: { id: order.id, number: claim.number },
+      body: verdict,
+    })
     return isRefund ? followOrder(decided, { total: amount }) : 'The return is declined.'
   }
   return (
@@ -196,7 +203,12 @@ export function Disputes({ order: { id, disputes = [], soldBy } }: Props) {
       {!soldBy && (
         <Confirmed
           text="Charge the seller"
-          work={() => office.decideDispute(id, { borneBy: 'seller' })}
+          work={() =>
+            call('POST /v1/orders/{id}/dispute', {
+              params: { id },
+              body: { borneBy: 'seller' },
+            })
+          }
           outcome={`The seller covers the ${noun}.`}
         >
           Up to {amount} comes out of the seller’s balance, with a credit note. The buyer is not
@@ -205,7 +217,12 @@ export function Disputes({ order: { id, disputes = [], soldBy } }: Props) {
       )}
       <Confirmed
         text="The marketplace covers it"
-        work={() => office.decideDispute(id, { borneBy: 'marketplace' })}
+        work={() =>
+          call('POST /v1/orders/{id}/dispute', {
+            params: { id },
+            body: { borneBy: 'marketplace' },
+          })
+        }
         outcome={`The marketplace covers the ${noun}.`}
       >
         The seller is paid as usual, and the marketplace has lost {amount}.
@@ -213,7 +230,12 @@ export function Disputes({ order: { id, disputes = [], soldBy } }: Props) {
       {isGuess && (
         <Confirmed
           text="It was for another order"
-          work={() => office.decideDispute(id, { borneBy: 'other-order' })}
+          work={() =>
+            call('POST /v1/orders/{id}/dispute', {
+              params: { id },
+              body: { borneBy: 'other-order' },
+            })
+          }
           outcome="This order is no longer held."
         >
           The seller is paid as usual, and later refunds of this order reach the buyer in full.

@@ -1,6 +1,8 @@
 /** The page of an order: its goods, where they go, and what has happened to them. */
 import { ReceiptText } from 'lucide-preact'
 import type { ManagedOrderBody } from '../../../office/api/bodies.ts'
+import { slow } from '../../../office/api/client.ts'
+import { wholeReceipt } from '../../../roles/api/order-client.ts'
 import { isUnpaid, shipmentText, stageText, wordsAbout } from '../../../roles/api/order-progress.ts'
 import { Badge } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
@@ -9,7 +11,7 @@ import { Address, OrderBadges, TrackingLink, unitsText } from '../../kit/orders.
 import { ReceiptPage } from '../../kit/receipt/page.tsx'
 import { lineMoneyText, repaymentEvents, returnMoneyText } from '../../kit/refunds/words.ts'
 import { capitalized, isolated, listed, timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { Card, Detail, Entry, Facts, TallEntry, Words } from '../parts/layout.tsx'
 import { ItemLink, Party, PurchaseLink, Seller } from '../parts/links.tsx'
 import { asOperator } from '../session.ts'
@@ -20,7 +22,7 @@ import { DecideReturn, Disputes, RefundOrder } from './order-decisions.tsx'
 type Props = { readonly order: ManagedOrderBody }
 
 export function OrderPage({ id }: { readonly id: string }) {
-  const view = useView(id, () => office.getOrder(Number(id)))
+  const view = useView(id, () => call('GET /v1/orders/{id}', { params: { id: Number(id) } }))
   useRefresh(view, view.value?.refunding ? 1_000 : undefined)
   return (
     <Detail title="Order" from={view}>
@@ -33,7 +35,13 @@ export function OrderReceiptPage({ id }: { readonly id: string }) {
   return (
     <ReceiptPage
       id={id}
-      load={(orderId) => asOperator(() => office.receipt(orderId))}
+      load={(orderId) =>
+        asOperator(() =>
+          wholeReceipt((query) =>
+            call('GET /v1/orders/{id}/receipt', { ...slow, params: { id: orderId }, query }),
+          ),
+        )
+      }
       back={{ href: `/orders/${id}`, text: 'Back to order' }}
     />
   )

@@ -2,15 +2,18 @@
 import type { RefundBody } from '../../../roles/api/bodies.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { type OrderRefund, reportOrderRefund, reportSaleRefund } from '../../kit/refunds/outcome.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { reloadViews } from '../views.ts'
 
+const getOrder = (id: number): Promise<OrderBody> => call('GET /v1/orders/{id}', { params: { id } })
+const getRefund = (id: string): Promise<RefundBody> =>
+  call('GET /v1/refunds/{id}', { params: { id } })
+
 export function followOrder(decided: OrderBody, refund: OrderRefund): undefined {
-  void reportOrderRefund(decided, { ...refund, getOrder: office.getOrder }).then(reloadViews)
+  void reportOrderRefund(decided, { ...refund, getOrder }).then(reloadViews)
 }
 
 /** `following`: the orders whose postage follows in a refund of its own. */
 export function followPurchase(opened: RefundBody, following: readonly OrderBody[]): undefined {
-  const { getRefund, getOrder } = office
   void reportSaleRefund(opened, { getRefund, getOrder, following }).then(reloadViews)
 }

@@ -1,12 +1,13 @@
 /** What has gone wrong at Stripe after a purchase: disputes, and refunds that need attention. */
 import { Check, CreditCard, Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
+import { slow } from '../../../office/api/client.ts'
 import type { PaymentProblemBody } from '../../../office/api/money/bodies.ts'
 import { PROBLEM_DAYS, problemTexts } from '../../../office/api/money/words.ts'
 import { Badge, Empty, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { capitalized, timeText } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, Opener } from '../parts/action.tsx'
 import { List, ListCard, Outside, TallEntry, Words, whole } from '../parts/layout.tsx'
 import { useView } from '../views.ts'
@@ -21,7 +22,7 @@ const refundsUnread = (
 export function Problems() {
   const [isPartial, setPartial] = useState(false)
   const load = async () => {
-    const { items, refundsMissing = false } = await office.listPaymentProblems()
+    const { items, refundsMissing = false } = await call('GET /v1/payment-problems', slow)
     setPartial(refundsMissing)
     return whole(items)
   }
@@ -48,7 +49,7 @@ export function Problems() {
 
 /** Whoever is about to refund a purchase should know of these. */
 export function PurchaseProblems({ purchaseId }: { readonly purchaseId: string }) {
-  const { value, error } = useView('', office.listPaymentProblems)
+  const { value, error } = useView('', () => call('GET /v1/payment-problems', slow))
   if (value === undefined && error !== undefined) {
     return <Notice tone="warning">Stripe has not said whether this payment has a problem.</Notice>
   }
@@ -121,7 +122,10 @@ function PayAgain({ problem: { id, amount } }: Props) {
           title="Pay this refund again?"
           verb={`Pay ${moneyText(amount)} again`}
           work={async () => {
-            await office.payRefundAgain(id)
+            await call('POST /v1/payment-problems/{id}/pay-again', {
+              ...slow,
+              params: { id },
+            })
             return 'Stripe has the new refund. If that fails, too, it shows up here.'
           }}
         >
@@ -148,7 +152,11 @@ function Dismiss({ problem: { id, kind } }: Props) {
           fields={['reference']}
           work={async (text) => {
             const paid = isOwed && { reference: text('reference') }
-            await office.dismissPaymentProblem(id, { note: text('note'), ...paid })
+            await call('POST /v1/payment-problems/{id}/dismiss', {
+              ...slow,
+              params: { id },
+              body: { note: text('note'), ...paid },
+            })
             return 'The problem is dismissed.'
           }}
         >

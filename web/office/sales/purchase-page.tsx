@@ -8,7 +8,7 @@ import { Heading } from '../../kit/frame.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { refundedText, sharesText, withReversals } from '../../kit/refunds/words.ts'
 import { capitalized, sentence, timeText } from '../../kit/words.ts'
-import { office, site } from '../office.ts'
+import { call, site } from '../office.ts'
 import { Card, Detail, Entry, Facts, ListCard, Missing, whole } from '../parts/layout.tsx'
 import { ItemLink, Party, Seller } from '../parts/links.tsx'
 import { useRefresh, useView } from '../views.ts'
@@ -28,7 +28,7 @@ function refreshEveryMs({ state, refunds }: ManagedPurchaseBody): number | undef
 }
 
 export function PurchasePage({ id }: { readonly id: string }) {
-  const view = useView(id, () => office.getPurchase(id))
+  const view = useView(id, () => call('GET /v1/purchases/{id}', { params: { id } }))
   useRefresh(view, view.value && refreshEveryMs(view.value.purchase))
   return (
     <Detail title="Purchase" from={view}>

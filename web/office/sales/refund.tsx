@@ -12,7 +12,7 @@ import { EarlierRefunds } from '../../kit/refunds/fields.tsx'
 import { useRestock } from '../../kit/refunds/restock.tsx'
 import { FollowingPostage, SourceChoice } from '../../kit/refunds/sale-fields.tsx'
 import { isolated } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { Unanswered } from '../parts/fields.tsx'
 import { nameOf } from '../parts/links.tsx'
@@ -86,7 +86,11 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
       amount,
     }
     const opened = await send(planned, ({ request }, options) =>
-      office.refund(purchase.id, request, options),
+      call('POST /v1/purchases/{id}/refunds', {
+        params: { id: purchase.id },
+        body: request,
+        ...options,
+      }),
     ).catch(repeat.notice)
     return followPurchase(opened, earlier ? [] : following.map(({ order }) => order))
   }

@@ -8,7 +8,7 @@ import type {
 } from '../../../office/api/bodies.ts'
 import { Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, Opener } from '../parts/action.tsx'
 import { Card, Facts, Words } from '../parts/layout.tsx'
 
@@ -52,7 +52,10 @@ export function Decide({ purchase: { id, state, total, hold, paysAtPickup }, app
           title={`${verb} this purchase?`}
           takesNote
           work={async (text) => {
-            await office.decideReview(id, { approve, note: text('note'), despite })
+            await call('POST /v1/purchases/{id}/review', {
+              params: { id },
+              body: { approve, note: text('note'), despite },
+            })
             return `The purchase is ${approve ? 'approved' : 'declined'}.`
           }}
         >

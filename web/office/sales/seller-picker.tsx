@@ -1,14 +1,17 @@
 /** A list of all sellers to choose from, with the marketplace itself. */
 import { HOUSE_SELLER } from '../../../common/ids.ts'
 import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
+import type { PageBody } from '../../../roles/api/bodies.ts'
 import { Select } from '../../kit/components.tsx'
-import { office } from '../office.ts'
+import { call, office } from '../office.ts'
 import { Problem } from '../parts/action.tsx'
 import { uniqueNameOf } from '../parts/links.tsx'
 import { useView } from '../views.ts'
 
 async function allSellers(): Promise<ManagedAccountBody[]> {
-  let page = await office.listAccounts({ role: 'seller', limit: 100 })
+  let page: PageBody<ManagedAccountBody> = await call('GET /v1/accounts', {
+    query: { role: 'seller', limit: 100 },
+  })
   const all = [...page.items]
   while (page.next !== null) {
     page = await office.nextPage<ManagedAccountBody>(page.next)

@@ -6,7 +6,7 @@ import { settingLimits } from '../../../common/office/settings.ts'
 import type { SettingsBody } from '../../../office/api/marketplace-bodies.ts'
 import { Button, Field, Form } from '../../kit/components.tsx'
 import { fieldProblem } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { Problem, useWork } from '../parts/action.tsx'
 import { Card } from '../parts/layout.tsx'
 
@@ -23,7 +23,7 @@ function freeNumber(rows: readonly Category[], saved: readonly Category[]): numb
 export function Categories({ settings }: { readonly settings: SettingsBody }) {
   const [rows, setRows] = useState(settings.categories)
   const { isBusy, error, submit } = useWork(async () => {
-    setRows((await office.changeSettings({ categories: rows })).categories)
+    setRows((await call('PATCH /v1/settings', { body: { categories: rows } })).categories)
     return 'The categories are saved.'
   })
   const free = freeNumber(rows, settings.categories)

@@ -1,11 +1,12 @@
 /** What the front page of the shop says above the items. */
 import { useState } from 'preact/hooks'
+import { stripBase64 } from '../../../common/metadata/strip.ts'
 import { DEFAULT_HEADLINE, settingLimits } from '../../../common/office/settings.ts'
 import type { SettingsBody } from '../../../office/api/marketplace-bodies.ts'
 import { Button, Check, Field, Form, TextArea } from '../../kit/components.tsx'
 import { shrink } from '../../kit/shrink.ts'
 import { fieldProblem } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { Problem, useWork } from '../parts/action.tsx'
 import { Card } from '../parts/layout.tsx'
 import { act } from '../views.ts'
@@ -34,7 +35,7 @@ function Words({ settings: { front } }: Props) {
   const [text, setText] = useState(front.text)
   const [sellWithUs, setSellWithUs] = useState(front.sellWithUs)
   const { isBusy, error, submit } = useWork(async () => {
-    await office.changeFrontPage({ headline, text, sellWithUs })
+    await call('PATCH /v1/settings/front', { body: { headline, text, sellWithUs } })
     return 'The front page is saved.'
   })
   return (
@@ -78,7 +79,11 @@ function Words({ settings: { front } }: Props) {
 function FrontPicture({ settings: { front } }: Props) {
   const save = async (file?: File) => {
     const picture = file ? await shrink(file, pictureShape) : ''
-    await act(() => office.changeFrontPage({ picture }))
+    await act(() =>
+      call('PATCH /v1/settings/front', {
+        body: { picture: picture && stripBase64(picture) },
+      }),
+    )
   }
   return (
     <PictureCard name="picture" isThere={Boolean(front.picture)} save={save}>

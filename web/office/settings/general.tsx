@@ -1,13 +1,14 @@
 /** The marketplace's name, colour and logo, and what sellers need before they sell. */
 import { Landmark } from 'lucide-preact'
 import { useState } from 'preact/hooks'
+import { stripBase64 } from '../../../common/metadata/strip.ts'
 import { colourPattern, DEFAULT_SHOP_NAME, settingLimits } from '../../../common/office/settings.ts'
 import type { SettingsBody } from '../../../office/api/marketplace-bodies.ts'
 import { type Scheme, schemes, shadesOf } from '../../kit/brand/shades.ts'
 import { Badge, Button, Field, Form } from '../../kit/components.tsx'
 import { shrink } from '../../kit/shrink.ts'
 import { fieldProblem } from '../../kit/words.ts'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { Problem, useWork } from '../parts/action.tsx'
 import { Card } from '../parts/layout.tsx'
 import { act } from '../views.ts'
@@ -44,7 +45,7 @@ function Looks({ settings }: Props) {
   const colour = typed.trim().toLowerCase()
   const valid = colourPattern.test(colour) ? colour : undefined
   const { isBusy, error, submit } = useWork(async () => {
-    await office.changeSettings({ name, colour })
+    await call('PATCH /v1/settings', { body: { name, colour } })
     return 'The name and the colour are saved.'
   })
   return (
@@ -122,7 +123,11 @@ function Preview({ scheme, name, colour = usualColours[scheme], logo }: PreviewP
 function Logo({ settings: { logo } }: Props) {
   const save = async (file?: File) => {
     const base64 = file && (await shrink(file, logoShape))
-    await act(() => (base64 ? office.setLogo(base64) : office.removeLogo()))
+    await act(() =>
+      base64
+        ? call('PUT /v1/settings/logo', { body: { base64: stripBase64(base64) } })
+        : call('DELETE /v1/settings/logo'),
+    )
   }
   return (
     <PictureCard name="logo" isThere={Boolean(logo)} save={save}>
@@ -136,7 +141,7 @@ function Logo({ settings: { logo } }: Props) {
 
 function Approval({ settings: { sellersNeedApproval: isOn } }: Props) {
   const { isBusy, error, submit } = useWork(async () => {
-    await office.changeSettings({ sellersNeedApproval: !isOn })
+    await call('PATCH /v1/settings', { body: { sellersNeedApproval: !isOn } })
     return isOn ? 'New sellers can now sell at once.' : 'New sellers now need your approval.'
   })
   return (
@@ -161,7 +166,7 @@ function Approval({ settings: { sellersNeedApproval: isOn } }: Props) {
 
 function Setup({ settings: { sellersNeedSetup: isOn } }: Props) {
   const { isBusy, error, submit } = useWork(async () => {
-    await office.changeSettings({ sellersNeedSetup: !isOn })
+    await call('PATCH /v1/settings', { body: { sellersNeedSetup: !isOn } })
     return `Sellers ${isOn ? 'no longer' : 'now'} need shipping rates and legal details.`
   })
   return (

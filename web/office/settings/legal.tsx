@@ -8,7 +8,7 @@ import { useLeaveWarning } from '../../kit/leave-warning.ts'
 import { LegalText } from '../../kit/legal/text.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { fieldProblem, isolated } from '../../kit/words.ts'
-import { office, site } from '../office.ts'
+import { call, site } from '../office.ts'
 import { ActionDialog, type Closing, Opener, Problem, useWork } from '../parts/action.tsx'
 import { Card, Entry } from '../parts/layout.tsx'
 import { asOperator } from '../session.ts'
@@ -87,7 +87,7 @@ function Row({ slug, title, onEdit }: Listed & { readonly onEdit: () => void }) 
                 verb="Remove it"
                 look="danger"
                 work={async () => {
-                  await office.removeLegalPage(slug)
+                  await call('DELETE /v1/settings/pages/{slug}', { params: { slug } })
                   return `${name} is removed.`
                 }}
               >
@@ -102,7 +102,9 @@ function Row({ slug, title, onEdit }: Listed & { readonly onEdit: () => void }) 
 }
 
 function Existing({ slug, onClose }: Closing & { readonly slug: string }) {
-  const page = useLoad(slug, () => asOperator(() => office.getLegalPage(slug)))
+  const page = useLoad(slug, () =>
+    asOperator(() => call('GET /v1/settings/pages/{slug}', { params: { slug } })),
+  )
   return (
     <>
       <Loaded from={page}>
@@ -138,7 +140,7 @@ function Editor({ page, others, onClose }: EditorProps) {
   // Saving would replace that page.
   const isTaken = others.some((other) => other.slug === slug)
   const { isBusy, error, submit } = useWork(async () => {
-    await office.setLegalPage(slug, { title, text })
+    await call('PUT /v1/settings/pages/{slug}', { params: { slug }, body: { title, text } })
     return `${isolated(title)} is published.`
   }, onClose)
   return (

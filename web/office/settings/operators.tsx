@@ -1,12 +1,13 @@
 /** Who the operators are, and one's own login. */
 import { KeyRound, Trash2, UserRoundPlus } from 'lucide-preact'
+import { slow } from '../../../office/api/client.ts'
 import type { OperatorBody } from '../../../office/api/marketplace-bodies.ts'
 import { NEW_PASSWORD_HINT } from '../../kit/account/parts.tsx'
 import { Badge, Field, HiddenUsername } from '../../kit/components.tsx'
 import { Loaded } from '../../kit/loading.tsx'
 import { fieldProblem, isolated, timeText } from '../../kit/words.ts'
 import { CodeField, codeIn } from '../login.tsx'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { ActionDialog, Opener } from '../parts/action.tsx'
 import { Entry, ListCard } from '../parts/layout.tsx'
 import { operator } from '../session.ts'
@@ -17,7 +18,7 @@ type Own = Pick<OperatorBody, 'hasTotp'>
 
 export function Operators() {
   return (
-    <Loaded from={useView('', office.listOperators)}>
+    <Loaded from={useView('', () => call('GET /v1/operators'))}>
       {(first) => (
         <ListCard title="Operators" first={first} row={operatorRow} empty="">
           <Add
@@ -70,7 +71,10 @@ function Add({ hasTotp }: Own) {
           fields={['username', 'password', 'totpCode']}
           work={async (text) => {
             const request = { username: text('username').trim(), password: text('password') }
-            const { username } = await office.addOperator({ ...request, ...codeIn(text) })
+            const { username } = await call('POST /v1/operators', {
+              ...slow,
+              body: { ...request, ...codeIn(text) },
+            })
             return `${isolated(username)} is an operator.`
           }}
         >
@@ -112,7 +116,7 @@ function Remove({ username }: { readonly username: string }) {
           verb="Remove"
           look="danger"
           work={async () => {
-            await office.removeOperator(username)
+            await call('DELETE /v1/operators/{username}', { params: { username } })
             return `${name} is no longer an operator.`
           }}
         >
@@ -134,7 +138,10 @@ function ChangePassword({ hasTotp }: Own) {
           fields={['currentPassword', 'newPassword', 'totpCode']}
           work={async (text) => {
             const request = { currentPassword: text('current'), newPassword: text('new') }
-            await office.changePassword({ ...request, ...codeIn(text) })
+            await call('POST /v1/me/password', {
+              ...slow,
+              body: { ...request, ...codeIn(text) },
+            })
             return 'Your password is changed.'
           }}
         >

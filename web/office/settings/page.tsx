@@ -3,7 +3,7 @@ import type { ComponentType } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { SettingsBody } from '../../../office/api/marketplace-bodies.ts'
 import { Loaded } from '../../kit/loading.tsx'
-import { adopt, office } from '../office.ts'
+import { adopt, call } from '../office.ts'
 import { Tabbed } from '../parts/layout.tsx'
 import { useView } from '../views.ts'
 import { Categories } from './categories.tsx'
@@ -15,7 +15,7 @@ import { Receipts } from './receipts.tsx'
 import './settings.css'
 
 export function SettingsPage() {
-  const view = useView('', office.getSettings)
+  const view = useView('', () => call('GET /v1/settings'))
   useEffect(() => {
     if (view.value) adopt(view.value)
   }, [view.value])

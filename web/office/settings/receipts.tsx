@@ -1,13 +1,13 @@
 /** The legal details of the marketplace itself. */
 import { Loaded } from '../../kit/loading.tsx'
 import { LegalDetailsForm } from '../../kit/money/legal-form.tsx'
-import { office } from '../office.ts'
+import { call } from '../office.ts'
 import { Card } from '../parts/layout.tsx'
 import { act, useView } from '../views.ts'
 
 export function Receipts() {
   return (
-    <Loaded from={useView('', office.getLegalDetails)}>
+    <Loaded from={useView('', () => call('GET /v1/legal-details'))}>
       {({ legal }) => (
         <div class="halves">
           <Card title="Your legal details">
@@ -17,7 +17,7 @@ export function Receipts() {
             </p>
             <LegalDetailsForm
               details={legal}
-              save={(details) => act(() => office.setLegalDetails(details))}
+              save={(details) => act(() => call('PUT /v1/legal-details', { body: details }))}
             />
           </Card>
         </div>

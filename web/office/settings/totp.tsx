@@ -1,12 +1,13 @@
 /** Turning one's own one-time codes on and off. */
 import { ShieldCheck, ShieldOff } from 'lucide-preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
+import { slow } from '../../../office/api/client.ts'
 import type { TotpSecretBody } from '../../../office/api/marketplace-bodies.ts'
 import { Button, Field, HiddenUsername, Notice } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { fieldProblem } from '../../kit/words.ts'
 import { CodeField } from '../login.tsx'
-import { office, site } from '../office.ts'
+import { call, site } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { asOperator, operator } from '../session.ts'
 import { useView } from '../views.ts'
@@ -32,7 +33,7 @@ export function TotpBanner() {
 }
 
 function Reminder() {
-  const isMissing = useView('', office.me).value?.hasTotp === false
+  const isMissing = useView('', () => call('GET /v1/me')).value?.hasTotp === false
   const [isOpen, setOpen] = useState(false)
   return (
     <>
@@ -51,7 +52,7 @@ const fields = ['password', 'totpCode', 'setupCode']
 
 function TurnOn(closing: Closing) {
   // Not a view: loading it again would replace the secret that the app has got.
-  const made = useLoad('', () => asOperator(office.newTotpSecret))
+  const made = useLoad('', () => asOperator(() => call('POST /v1/me/totp/secret')))
   const totpSecret = made.value?.totpSecret ?? ''
   return (
     <ActionDialog
@@ -63,7 +64,10 @@ function TurnOn(closing: Closing) {
       work={async (text) => {
         const proof = { password: text('password'), totpCode: text('code') }
         const setup = text('setup') === '' ? {} : { setupCode: text('setup') }
-        await office.turnOnTotp({ totpSecret, ...proof, ...setup })
+        await call('POST /v1/me/totp/on', {
+          ...slow,
+          body: { totpSecret, ...proof, ...setup },
+        })
         return 'From now on, your login asks for a code.'
       }}
     >
@@ -122,7 +126,10 @@ function TurnOff(closing: Closing) {
       look="danger"
       fields={fields}
       work={async (text) => {
-        await office.turnOffTotp({ password: text('password'), totpCode: text('code') })
+        await call('POST /v1/me/totp/off', {
+          ...slow,
+          body: { password: text('password'), totpCode: text('code') },
+        })
         return 'Your login no longer asks for a code.'
       }}
     >
