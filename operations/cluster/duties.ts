@@ -48,7 +48,7 @@ export async function runDuties(
 
 async function doWhileWanted(duty: Duty, cluster: () => Cluster, stop: AbortSignal): Promise<void> {
   const unwanted = new AbortController()
-  using _watch = setInterval(() => duty.isWanted(cluster()) || unwanted.abort(), POLL_MS)
+  const watch = setInterval(() => duty.isWanted(cluster()) || unwanted.abort(), POLL_MS)
   const signal = anySignal(stop, unwanted.signal)
   try {
     await duty.run(cluster, signal)
@@ -56,6 +56,8 @@ async function doWhileWanted(duty: Duty, cluster: () => Cluster, stop: AbortSign
     // A bug in a duty must not close the marketplace.
     if (!signal.aborted) say(`Work in the background has failed: ${messageOf(error)}`)
     await pause(RESTART_AFTER_MS, signal)
+  } finally {
+    clearInterval(watch)
   }
 }
 
