@@ -188,6 +188,7 @@ export const floors = {
     // What a cluster is.
     ...[
       'format',
+      'fail',
       'generous-limits',
       'config',
       'operator',

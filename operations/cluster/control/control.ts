@@ -3,6 +3,7 @@ import { sendSignal } from '../../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../directory.ts'
+import { fail } from '../fail.ts'
 import {
   type RecordedProcess,
   runningParts,
@@ -37,8 +38,7 @@ export async function controlProcess(
     case 'pause':
     case 'resume':
       if (!signal(command === 'pause' ? 'SIGSTOP' : 'SIGCONT')) {
-        say(`${name} is not running.`)
-        return exitCodes.error
+        return fail(`${name} is not running.`)
       }
       say(
         command === 'pause'
@@ -49,10 +49,7 @@ export async function controlProcess(
     case 'restart': {
       const refusal = await applySettingsTo(found)
       const problem = refusal ? `${refusal}\nNothing was restarted.` : refusedSettings([found])
-      if (problem !== undefined) {
-        say(problem)
-        return exitCodes.error
-      }
+      if (problem !== undefined) return fail(problem)
       return await restartProcess(found)
     }
   }
@@ -70,8 +67,10 @@ export function killProcess(directory: ClusterDirectory, name: string): void {
 export function supervisedProcesses(directory: ClusterDirectory): RecordedProcess[] | ExitCode {
   const parts = runningParts(directory)
   if (parts.length === 0) {
-    say(`No cluster is running in ${directory.path}. To start one: npm start`)
-    return exitCodes.unavailable
+    return fail(
+      `No cluster is running in ${directory.path}. To start one: npm start`,
+      exitCodes.unavailable,
+    )
   }
   return parts.flatMap((part) => {
     const supervisor = runningSupervisor(part)
@@ -100,10 +99,7 @@ export async function restartProcess(target: RecordedProcess): Promise<ExitCode>
   const next = new NextRun(target).begin()
   const { name } = next
   const remaining = await next.settle()
-  if (next.hasEnded()) {
-    say(await next.rollBack())
-    return exitCodes.error
-  }
+  if (next.hasEnded()) return fail(await next.rollBack())
   if (remaining !== undefined) {
     const seconds = restartTimeoutMs / 1_000
     say(`${name} has not started within ${seconds} s. Its log: ${target.part.logPath(name)}`)

@@ -12,9 +12,10 @@ import { pinFilePattern } from '../../../platform/rpc/members/pin.ts'
 import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { haltNotePath } from '../../../replication/halt/note.ts'
 import { say } from '../../../roles/cli/output.ts'
-import type { ClusterDirectory } from '../directory.ts'
-import { groupName } from '../plan.ts'
 import { trialDirectories } from '../consortium/trial-folders.ts'
+import type { ClusterDirectory } from '../directory.ts'
+import { fail } from '../fail.ts'
+import { groupName } from '../plan.ts'
 import {
   isRunning,
   runningParts,
@@ -23,8 +24,8 @@ import {
   signalProcess,
   terminate,
 } from '../processes/running.ts'
-import { lastBackupsState, readBackupsState, unsentAtStop } from '../status/backups-state.ts'
 import { keepSecret, secretFiles, whoNeedsSecret } from '../secrets/keep.ts'
+import { lastBackupsState, readBackupsState, unsentAtStop } from '../status/backups-state.ts'
 
 /** Longer than the supervisor needs to stop all groups, one after the other. */
 const supervisorTimeoutMs = 60_000
@@ -50,10 +51,7 @@ async function downOne(directory: ClusterDirectory, { purge }: DownOptions): Pro
   const wasSending = readBackupsState(directory.path) !== undefined
   for (const part of running) if (!(await stopSupervisor(part))) return exitCodes.error
   const { stopped, elsewhere } = await stopLeftovers(directory)
-  if (elsewhere !== undefined) {
-    say(elsewhere)
-    return exitCodes.error
-  }
+  if (elsewhere !== undefined) return fail(elsewhere)
   if (stopped.length > 0)
     say(`${running.length > 0 ? 'Also stopped' : 'Stopped'}: ${stopped.join(', ')}`)
   else if (running.length === 0) say(`No cluster is running in ${directory.path}.`)

@@ -8,6 +8,7 @@ import { rememberCurrency } from '../../../platform/currency-config.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { type Cluster, stopAndStart } from '../cluster.ts'
+import { fail } from '../fail.ts'
 import {
   type Group,
   groupCalled,
@@ -56,25 +57,16 @@ export async function restartRolling(
   // First, because with another secret or other addresses, the next checks would reach nobody.
   const ofSettings =
     typeof supervised === 'number' ? undefined : await checkSettingsFor(supervised.filter(isWanted))
-  if (ofSettings !== undefined) {
-    say(`${ofSettings}\nNothing was restarted.`)
-    return exitCodes.error
-  }
+  if (ofSettings !== undefined) return fail(`${ofSettings}\nNothing was restarted.`)
   const supervisors = runningParts(cluster.directory).flatMap(
     (part) => runningSupervisor(part) ?? [],
   )
   const obstacle =
     supervisors.map((pid) => nodeObstacle(pid, stopAndStart(cluster))).find(Boolean) ??
     (await rollingObstacle(cluster.config, stopAndStart(cluster)))
-  if (obstacle !== undefined) {
-    say(obstacle)
-    return exitCodes.error
-  }
+  if (obstacle !== undefined) return fail(obstacle)
   const ofCurrency = await currencyProblem(cluster, { mayOpenData: false })
-  if (ofCurrency !== undefined) {
-    say(`${ofCurrency}\nNothing was restarted.`)
-    return exitCodes.error
-  }
+  if (ofCurrency !== undefined) return fail(`${ofCurrency}\nNothing was restarted.`)
   if (typeof supervised === 'number') return supervised
   const targets = supervised.filter(isWanted)
   if (targets.length === 0) {
@@ -83,13 +75,9 @@ export async function restartRolling(
     return exitCodes.notFound
   }
   const ofSupervisor = targets.map(({ part }) => refusalOfSupervisor(part)).find(Boolean)
-  const refusal = ofSupervisor
-    ? `${ofSupervisor}\nNothing was restarted.`
-    : refusedSettings(targets, cluster)
-  if (refusal !== undefined) {
-    say(refusal)
-    return exitCodes.error
-  }
+  if (ofSupervisor !== undefined) return fail(`${ofSupervisor}\nNothing was restarted.`)
+  const refusal = refusedSettings(targets, cluster)
+  if (refusal !== undefined) return fail(refusal)
   rememberCurrency(cluster.directory.path, cluster.config)
   return await restartAll(cluster, targets, timeoutMs)
 }
@@ -138,10 +126,7 @@ async function restartAll(
     }
     return ended.length === 0
   })
-  if (!isComplete) {
-    say('Once this is solved, run the command again.')
-    return exitCodes.error
-  }
+  if (!isComplete) return fail('Once this is solved, run the command again.')
   if (!lacksPayment) return exitCodes.ok
   if (done.length > 0) say('The payment service still does not work. All others were restarted.')
   return exitCodes.error

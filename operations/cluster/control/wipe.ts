@@ -24,6 +24,7 @@ import { ownDatabaseUrl } from '../../../replication/replica/config.ts'
 import type { Halt } from '../../../replication/replicated-log.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { aboutProducts, type Cluster, customersOf, productsOf } from '../cluster.ts'
+import { fail } from '../fail.ts'
 import {
   connectToCustomers,
   connectToProducts,
@@ -56,22 +57,17 @@ export async function wipe(
   const cluster = aboutProducts(whole, productGroupOf(name))
   const { group } = found.process
   if (!isDatabaseGroup(group)) {
-    say(`${name} has no database. Only replicas of customers and products can be wiped.`)
-    return exitCodes.error
+    return fail(`${name} has no database. Only replicas of customers and products can be wiped.`)
   }
   if (cluster.config.engines[group] === 'postgres') {
-    say(`${name} has no data of its own. It uses the PostgreSQL that DATABASE_URL names.`)
-    return exitCodes.error
+    return fail(`${name} has no data of its own. It uses the PostgreSQL that DATABASE_URL names.`)
   }
   if (hasDataElsewhere(cluster, name)) {
     say(`${name} has no data on this machine. Agora does not empty a database of DATABASE_URL.`)
     say('To do that, stop the replica, and drop the schemas state and replica there.')
     return exitCodes.error
   }
-  const refuse = (reason: string): ExitCode => {
-    say(`${name} is not wiped: ${reason}`)
-    return exitCodes.error
-  }
+  const refuse = (reason: string): ExitCode => fail(`${name} is not wiped: ${reason}`)
   const ofSettings = await checkSettingsFor([found])
   if (ofSettings !== undefined) return refuse(ofSettings)
   const id = memberId(Number(name.split('-')[1]))
@@ -87,8 +83,9 @@ export async function wipe(
   if (refusal !== undefined) return refuse(refusal)
   const answers = await askGroup(cluster.config, replicas)
   if (!(await stopAndHoldDown(found))) {
-    say(`${name} does not stop. Nothing was deleted. To start it again: ./agora restart ${name}`)
-    return exitCodes.error
+    return fail(
+      `${name} does not stop. Nothing was deleted. To start it again: ./agora restart ${name}`,
+    )
   }
   const own = answers.find((one) => isSameAddress(one, found.process))
   const known = groupAmong(answers, pinnedOn(cluster.config, replicas))
@@ -258,8 +255,7 @@ async function isOutside(cluster: Cluster, id: MemberId): Promise<ExitCode> {
   const knowsIt = async (): Promise<boolean> =>
     memberOf(await group.look(), id)?.outside !== undefined
   if (!(await waitFor(knowsIt, returnWait))) {
-    say(`It does not answer yet. Its log: ${cluster.directory.logPath(`${name}-${id}`)}`)
-    return exitCodes.error
+    return fail(`It does not answer yet. Its log: ${cluster.directory.logPath(`${name}-${id}`)}`)
   }
   say('Its disk is empty. It does not count as a member until you confirm that its data is lost:')
   say(`  ./agora members ${name} replace ${id}`)
@@ -288,8 +284,7 @@ async function hasReturned(cluster: Cluster, id: MemberId): Promise<ExitCode> {
     return halt?.error !== undefined || (hasApplied && now.views[0]?.entered.includes(id) === true)
   }, returnWait)
   if (halt?.error !== undefined) {
-    say(`customers-${id} has ${describeHalt(halt)}.\n${wayOut}`)
-    return exitCodes.unavailable
+    return fail(`customers-${id} has ${describeHalt(halt)}.\n${wayOut}`, exitCodes.unavailable)
   }
   const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
   if (isDone) {

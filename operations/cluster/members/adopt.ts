@@ -12,6 +12,7 @@ import { movePin, pinPath } from '../../../platform/rpc/members/pin.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { say } from '../../../roles/cli/output.ts'
 import type { Misfit } from '../../../roles/parts/judge.ts'
+import { fail } from '../fail.ts'
 import { membersVariable, type ReplicaGroup } from '../plan.ts'
 
 /** `wanted`: the identity that the operator has named. Without one, only one group may answer. */
@@ -33,8 +34,10 @@ export async function adoptGroup(
     return exitCodes.unavailable
   }
   if (chosen === undefined) {
-    say(`The group ${wanted} does not answer, so nothing was changed. These do:${list}`)
-    return exitCodes.notFound
+    return fail(
+      `The group ${wanted} does not answer, so nothing was changed. These do:${list}`,
+      exitCodes.notFound,
+    )
   }
   if (second !== undefined) {
     say(`Several ${name} groups answer, so nothing was changed:${list}`)
@@ -65,8 +68,7 @@ function moveTo(chosen: Told, machine: GroupOnMachine): ExitCode {
     movePin(machine, chosen.identity, chosen.seats)
     if (chosen.seats.length > 0) rememberMembers(machine, chosen.seats)
   } catch (error) {
-    say(`Cannot change ${pinPath(machine)}: ${messageOf(error)}`)
-    return exitCodes.error
+    return fail(`Cannot change ${pinPath(machine)}: ${messageOf(error)}`)
   }
   say(`The ${name} group of this machine is ${nameGroup(chosen)}.`)
   if (before !== undefined && before !== chosen.identity) {

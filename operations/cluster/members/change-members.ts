@@ -8,6 +8,7 @@ import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.
 import { wayOut } from '../../../replication/halted-voters.ts'
 import { belongsToGroup } from '../../../replication/operator/raft-status.ts'
 import { say } from '../../../roles/cli/output.ts'
+import { fail } from '../fail.ts'
 import { membersVariable } from '../plan.ts'
 import { runningSupervisor } from '../processes/running.ts'
 import {
@@ -214,8 +215,7 @@ function joinTimeoutMs(start: StartResult | undefined): number {
 }
 
 function failed(reason: string): ExitCode {
-  say(reason)
-  return exitCodes.error
+  return fail(reason)
 }
 
 function noSuchMember({ replicas }: LocalGroup, id: MemberId): ExitCode {

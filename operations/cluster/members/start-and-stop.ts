@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { formatHostPort, isSameAddress, type Member } from '../../../common/host-port.ts'
 import type { MemberId } from '../../../common/member.ts'
+import { waitFor } from '../../../platform/postgres/processes.ts'
 import { confirm } from '../../../platform/terminal/confirm.ts'
 import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
 import { presentSeats } from '../../../replication/operator/present-members.ts'
@@ -13,9 +14,10 @@ import {
 } from '../../../replication/operator/report.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { formatMembers } from '../directory/member-changes.ts'
+import { fail } from '../fail.ts'
 import { membersVariable } from '../plan.ts'
-import { runningSupervisor } from '../processes/running.ts'
 import { lastFatalError } from '../processes/last-error.ts'
+import { runningSupervisor } from '../processes/running.ts'
 import type { ChangeableGroup } from './changeable.ts'
 import {
   canRunHere,
@@ -23,12 +25,11 @@ import {
   hasLeftData,
   type LocalGroup,
   processName,
-  type StartResult,
   startMember,
+  type StartResult,
   stopMember,
   whyCannotStart,
 } from './member-process.ts'
-import { waitFor } from '../../../platform/postgres/processes.ts'
 
 const answerTimeoutMs = 60_000
 
@@ -184,8 +185,7 @@ export async function stopRemovedMember(
     return exitCodes.ok
   }
   if (!(await stopMember(local, id))) {
-    say(`${name} does not stop. Its data is kept. Its log: ${directory.logPath(name)}`)
-    return exitCodes.error
+    return fail(`${name} does not stop. Its data is kept. Its log: ${directory.logPath(name)}`)
   }
   if (isRunning) say(`Stopped ${name}.`)
   const path = join(directory.path, name)
