@@ -8,11 +8,17 @@ import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost, minus, plus } from '../items/units.ts'
 import { settling } from '../orders/money/bank.ts'
-import { leftOf } from '../orders/money/rules.ts'
-import { type Placed, unitsIn, withParts } from '../orders/parts.ts'
-import { orderAt, withDecided, withRequest } from '../orders/rows.ts'
+import { leftOf } from '../orders/money/amounts.ts'
+import { orderAt } from '../orders/access.ts'
 import { type DecidedCancellation, type SellerOrderRow } from '../orders/tables.ts'
-import { openOf } from '../orders/units.ts'
+import {
+  openOf,
+  type Placed,
+  unitsIn,
+  withDecided,
+  withParts,
+  withRequest,
+} from '../orders/units.ts'
 import { updateStore } from '../stores/shelves.ts'
 import { type StoreOrderRow, storeOrders } from '../stores/tables.ts'
 import { noteCancellation, putOrder } from './changes.ts'

@@ -22,7 +22,7 @@ import type { ItemReference } from '../fields.ts'
 import { salesOfPurchaseSql } from '../sales/restock.ts'
 import { sales } from '../sales/tables.ts'
 import { orderCalls } from './calls.ts'
-import { orderAt, ordersOfPurchaseSql } from '../orders/rows.ts'
+import { orderAt, ordersOfPurchaseSql } from '../orders/access.ts'
 import { sellerOrders } from '../orders/tables.ts'
 
 const UNITS = 200

@@ -10,6 +10,7 @@ import type { Units } from '../items/tables.ts'
 import { minus } from '../items/units.ts'
 import {
   choose,
+  estimateOrder,
   findOrder,
   numberInOrder,
   ownOrder,
@@ -23,11 +24,8 @@ import {
 import { mailChanges } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { tooManyRefunds } from '../orders/money/due.ts'
-import { type Placed, unitsIn, withParts } from '../orders/parts.ts'
-import { withShipment } from '../orders/rows.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
-import { openOf } from '../orders/units.ts'
-import { estimateOrder } from '../orders/weights.ts'
+import { openOf, type Placed, unitsIn, withParts, withShipment } from '../orders/units.ts'
 import { force } from '../stores/access.ts'
 import { fateConflict } from './ask-stores.ts'
 import { askOwner, cancelForBuyer, cancelNow, cancelOrAsk } from './cancel.ts'

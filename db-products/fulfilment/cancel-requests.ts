@@ -8,14 +8,17 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost, minus } from '../items/units.ts'
-import { findOrder, reason, sellersOrder, unlessOfHouse } from '../orders/access.ts'
+import { estimateOrder, findOrder, reason, sellersOrder, unlessOfHouse } from '../orders/access.ts'
 import { mailAbout } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
-import { type Placed, withParts } from '../orders/parts.ts'
-import { withRequest } from '../orders/rows.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
-import { openOf, withRightOfWithdrawal } from '../orders/units.ts'
-import { estimateOrder } from '../orders/weights.ts'
+import {
+  openOf,
+  type Placed,
+  withParts,
+  withRequest,
+  withRightOfWithdrawal,
+} from '../orders/units.ts'
 import { heldForSeller } from './cancel.ts'
 import { notePickupChanged, putOrder } from './changes.ts'
 

@@ -8,8 +8,7 @@ import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { stateOfSeller } from '../items/hidden.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost, minus, plus, unitsBy } from '../items/units.ts'
-import { type Placed, unitsIn, withParts } from '../orders/parts.ts'
-import { orderAt, withRequest } from '../orders/rows.ts'
+import { orderAt } from '../orders/access.ts'
 import {
   type CancelRequest,
   type DecidedCancellation,
@@ -17,7 +16,14 @@ import {
   type SellerOrderRow,
   sellerOrders,
 } from '../orders/tables.ts'
-import { openOf, withRightOfWithdrawal } from '../orders/units.ts'
+import {
+  openOf,
+  type Placed,
+  unitsIn,
+  withParts,
+  withRequest,
+  withRightOfWithdrawal,
+} from '../orders/units.ts'
 import { askStores, takenFromStores, tellTills, withoutDecided } from './ask-stores.ts'
 import { noteCancellation, putOrder } from './changes.ts'
 import { type Fate, freeUnits } from './units.ts'

@@ -6,6 +6,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
 import { minus } from '../items/units.ts'
 import {
+  estimateOrder,
   findOrder,
   numberInOrder,
   sellersOrder,
@@ -14,10 +15,8 @@ import {
 } from '../orders/access.ts'
 import { mailAbout } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
-import { unitsIn, withParts } from '../orders/parts.ts'
 import { type SellerOrderRow } from '../orders/tables.ts'
-import { openOf } from '../orders/units.ts'
-import { estimateOrder } from '../orders/weights.ts'
+import { openOf, unitsIn, withParts } from '../orders/units.ts'
 import { putOrder } from './changes.ts'
 import { withReadiness } from './pickups.ts'
 

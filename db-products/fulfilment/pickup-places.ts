@@ -2,7 +2,7 @@
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { orderAt } from '../orders/rows.ts'
+import { orderAt } from '../orders/access.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { type PickupPlace, shipping } from '../sellers/tables.ts'
 import { Step } from '../step.ts'

@@ -10,11 +10,10 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { minus } from '../items/units.ts'
 import { mailAbout } from '../orders/mails.ts'
-import { type Placed, unitsIn, withParts } from '../orders/parts.ts'
 import { waitOf } from '../orders/pickup-wait.ts'
-import { orderAt } from '../orders/rows.ts'
+import { orderAt } from '../orders/access.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
-import { openOf } from '../orders/units.ts'
+import { openOf, type Placed, unitsIn, withParts } from '../orders/units.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
 
 export const pickupMail = (text: PickupEvent) => ({ kind: 'pickup', text }) as const

@@ -8,7 +8,7 @@ import { lastNumber, nextNumber } from '../../replication/state-machine/counters
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { warehouseOf } from '../items/stock.ts'
 import { itemAt, type ItemRow } from '../items/tables.ts'
-import { orderAt } from '../orders/rows.ts'
+import { orderAt } from '../orders/access.ts'
 import { coveredBy, split, type Stock, unitsOf } from '../stores/orders.ts'
 import { isOnline, shelvesOf, storeAt } from '../stores/shelves.ts'
 import {

@@ -5,8 +5,7 @@ import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { addToItem, settleOwed, warehouseOf } from '../items/stock.ts'
 import { itemAt, type Units } from '../items/tables.ts'
 import { atMost, countOf, minus, plus } from '../items/units.ts'
-import { givingWay, looseOf, type Placed, unitsIn } from '../orders/parts.ts'
-import { openOf } from '../orders/units.ts'
+import { givingWay, looseOf, openOf, type Placed, unitsIn } from '../orders/units.ts'
 import { restock } from '../sales/restock.ts'
 import {
   listAtStore,

@@ -22,10 +22,9 @@ import type {
   ReceiptLine__Output,
 } from '../gen/index.ts'
 import { countOf } from '../items/units.ts'
-import { isOwn, noOrder, ownOrder } from '../orders/access.ts'
+import { isOwn, noOrder, ordersOfPurchaseSql, ownOrder } from '../orders/access.ts'
 import { asPaid, isUnpaid } from '../orders/at-pickup.ts'
 import { byLine } from '../orders/money/amounts.ts'
-import { ordersOfPurchaseSql } from '../orders/rows.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { ofTrade } from '../trades/trades.ts'
 import { type CreditNoteRow, orderBooks } from './tables.ts'

@@ -1,7 +1,7 @@
 /** Makes money available when group time has passed the holding time of its shipment. */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
-import { orderAt } from '../orders/rows.ts'
+import { orderAt } from '../orders/access.ts'
 import { sellerOrders } from '../orders/tables.ts'
 import { Step } from '../step.ts'
 import { bookChanges, nextRelease } from './orders.ts'

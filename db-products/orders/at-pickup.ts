@@ -4,7 +4,7 @@
  */
 import { sumOf } from '../../common/ledger/shares.ts'
 import { countOf, unitsBy } from '../items/units.ts'
-import type { Decider } from './money/rules.ts'
+import type { Decider } from './money/claims.ts'
 import type { SellerOrderRow } from './tables.ts'
 
 /** A stored result lacks some columns. */

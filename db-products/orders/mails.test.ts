@@ -4,7 +4,7 @@ import { groupVersionTable } from '../../replication/state-machine/state-tables.
 import { buyer, line, putUp, reserve, resetWith, run, seller, tables } from '../calls.fixture.ts'
 import type { ItemReference } from '../fields.ts'
 import { restoreOrders, restoredOrdersSql } from '../fulfilment/cancel.ts'
-import { ordersOfPurchaseSql } from './rows.ts'
+import { ordersOfPurchaseSql } from './access.ts'
 import { sellerOrders } from './tables.ts'
 import { salesOfPurchaseSql } from '../sales/restock.ts'
 import { sales } from '../sales/tables.ts'

@@ -12,7 +12,8 @@ import { readDate } from '../../replication/state-machine/date.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { isUnpaid } from './at-pickup.ts'
 import { type Return, type SellerOrderRow } from './tables.ts'
-import { leftOf, postageOfClaim, stageOf } from './money/rules.ts'
+import { leftOf } from './money/amounts.ts'
+import { postageOfClaim, stageOf } from './money/claims.ts'
 
 type Cause = Omit<MailCause, 'about'>
 

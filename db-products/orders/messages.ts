@@ -21,27 +21,31 @@ import { storeAt } from '../stores/shelves.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
 import { laterTexts } from './later-words.ts'
 import { amountAtPickup, asPaid, isUnpaid } from './at-pickup.ts'
-import { byLine, priceOf, sumOfAmounts } from './money/amounts.ts'
-import { mayAppeal, withPostageClaimed } from './money/claims.ts'
-import { withEarlierSpread } from './money/older/earlier-amounts.ts'
 import {
   bouncedIn,
+  byLine,
   debtIn,
   debtOf,
-  isOdd,
-  isOpen,
   leftOfKept,
   leftOfLines,
+  priceOf,
+  sumOfAmounts,
+  totalOf,
+} from './money/amounts.ts'
+import {
+  isOpen,
+  mayAppeal,
   postageOfClaim,
   stageOf,
   standingOf,
-  totalOf,
+  withPostageClaimed,
   worthOfClaim,
-} from './money/rules.ts'
-import { withParts } from './parts.ts'
+} from './money/claims.ts'
+import { withEarlierSpread } from './money/older/earlier-amounts.ts'
+import { isOdd } from './money/bank.ts'
 import { waitMessage } from './pickup-wait.ts'
 import { type Return, type SellerOrderRow } from './tables.ts'
-import { senderOfOrder, unitsMessage } from './units.ts'
+import { senderOfOrder, unitsMessage, withParts } from './units.ts'
 
 const shownColumns = [
   'id',

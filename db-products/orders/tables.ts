@@ -333,5 +333,5 @@ export const sellerOrders = defineTable({
 
 export type SellerOrderRow = RowOf<typeof sellerOrders>
 
-/** isDisputed() of money/rules.ts in SQL, for the orders of our own buyers. */
+/** isDisputed() of money/bank.ts in SQL, for the orders of our own buyers. */
 export const IS_DISPUTED = `(disputes @> '[{"state": "open"}]' OR disputes @> '[{"state": "lost"}]')`

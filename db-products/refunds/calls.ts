@@ -20,6 +20,7 @@ import { atMost } from '../items/units.ts'
 import {
   choose,
   decidersOrder,
+  estimateOrder,
   findDecidersOrder,
   reason,
   unlessByOperator,
@@ -36,12 +37,10 @@ import {
   noDebt,
   postageLeft,
   totalOf,
-} from '../orders/money/rules.ts'
+} from '../orders/money/amounts.ts'
 import { rulesOf } from '../orders/money/versions.ts'
-import { type Placed, withParts } from '../orders/parts.ts'
 import { type SellerOrderRow } from '../orders/tables.ts'
-import { keptOf, openOf } from '../orders/units.ts'
-import { estimateOrder } from '../orders/weights.ts'
+import { keptOf, openOf, type Placed, withParts } from '../orders/units.ts'
 import { force } from '../stores/access.ts'
 import { reasons } from '../stores/messages.ts'
 import {

@@ -15,22 +15,17 @@ import type { Units } from '../items/tables.ts'
 import { atMost, countOf, minus, plus } from '../items/units.ts'
 import { handedBack, isUnpaid } from '../orders/at-pickup.ts'
 import { mailChanges, mailRefundByOperator } from '../orders/mails.ts'
-import { answeringClaims } from '../orders/money/claims.ts'
-import { type RefundLabels, tooManyRefunds } from '../orders/money/due.ts'
+import { answeringClaims, type Decider } from '../orders/money/claims.ts'
 import {
-  type Debt,
-  debtFor,
-  debtOf,
-  type Decider,
   isAllWithdrawn,
-  postageLeft,
+  type RefundLabels,
+  tooManyRefunds,
   type Wanted,
-} from '../orders/money/rules.ts'
+} from '../orders/money/due.ts'
+import { type Debt, debtFor, debtOf, postageLeft } from '../orders/money/amounts.ts'
 import { type Rules, rulesOf } from '../orders/money/versions.ts'
-import { withParts } from '../orders/parts.ts'
-import { withCancellation } from '../orders/rows.ts'
 import { type LineAmount, type Remark, type SellerOrderRow } from '../orders/tables.ts'
-import { counting, keptOf, openOf } from '../orders/units.ts'
+import { counting, keptOf, openOf, withCancellation, withParts } from '../orders/units.ts'
 import { restock, saleAt } from '../sales/restock.ts'
 import { reasons } from '../stores/messages.ts'
 import { refundInTrade } from './trades.ts'

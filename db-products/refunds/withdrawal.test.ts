@@ -18,7 +18,7 @@ import {
 } from '../calls.fixture.ts'
 import type { ItemReference } from '../fields.ts'
 import { orderBooks } from '../ledger/tables.ts'
-import { orderAt } from '../orders/rows.ts'
+import { orderAt } from '../orders/access.ts'
 import { sellerOrders } from '../orders/tables.ts'
 import { salesOfPurchaseSql } from '../sales/restock.ts'
 import { sales } from '../sales/tables.ts'

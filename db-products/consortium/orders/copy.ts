@@ -14,7 +14,8 @@ import { minus, unitsBy } from '../../items/units.ts'
 import { withoutWords } from '../../orders/erased.ts'
 import { mailChanges } from '../../orders/mails.ts'
 import { holdsFor } from '../../orders/money/bank.ts'
-import { orderAt, ordersOfPurchase, withRequest } from '../../orders/rows.ts'
+import { orderAt, ordersOfPurchase } from '../../orders/access.ts'
+import { withRequest } from '../../orders/units.ts'
 import {
   type OrderLine,
   type ReplicaSync,

@@ -2,33 +2,66 @@
  * The list of an order's refunds that are due. Every refund enters it before money moves, and leaves
  * it when the buyer has the money or the payment service has declined. All functions are pure.
  */
+import { itemId } from '../../../common/ids.ts'
 import { fill, sumOf } from '../../../common/ledger/shares.ts'
-import { orderLimits, unusedOf } from '../../../common/orders/orders.ts'
+import { orderLimits, stateOf, unusedOf } from '../../../common/orders/orders.ts'
 import {
+  BANK_REASON,
+  decisionMessage,
+  FOREIGN_REASON,
   isLateWinId,
   noRebate,
   orderRefundId,
+  type RefundDecision,
   withRebateInId,
 } from '../../../common/orders/refunds.ts'
-import { plus } from '../../items/units.ts'
+import type { DueRefund__Output } from '../../gen/index.ts'
+import type { Units } from '../../items/tables.ts'
+import { minus, plus } from '../../items/units.ts'
 import { isUnpaid } from '../at-pickup.ts'
-import type { Dispute, LineRebate, OrderRefund, Repayment, SellerOrderRow } from '../tables.ts'
-import { counting } from '../units.ts'
-import { addRebates, amountsBy, isEmpty, rebateOf } from './amounts.ts'
+import type {
+  Dispute,
+  LineAmount,
+  LineRebate,
+  OrderRefund,
+  Repayment,
+  SellerOrderRow,
+} from '../tables.ts'
+import { counting, senderOfOrder, unitsMessage } from '../units.ts'
 import {
+  addRebates,
+  amountsBy,
+  byLine,
   type Debt,
   debtIn,
-  excessPostage,
+  isEmpty,
   isNoDebt,
-  isReversing,
+  leftOf,
+  leftOfLines,
   noDebt,
+  owedOf,
+  type Paid,
   postageIn,
   postageLeft,
-  priceRefund,
+  priceOf,
+  pricesOf,
+  rebateOf,
+  sumOfAmounts,
   takenFromLines,
   totalOf,
-  type Wanted,
-} from './rules.ts'
+  unendedOf,
+  unspreadIn,
+} from './amounts.ts'
+
+export type Wanted = {
+  /** The order counts them as cancelled or returned already. */
+  readonly lines: readonly Units[]
+  readonly postage: number
+  /** For the whole order. */
+  readonly amount: number
+  /** For single lines. Negative: a claim has got so much for these units already. */
+  readonly amounts: readonly LineAmount[]
+}
 
 /** Without an id, the order numbers it. */
 export type RefundLabels = Omit<OrderRefund, keyof Debt | 'id'> & {
@@ -47,12 +80,46 @@ export function withRefund(order: SellerOrderRow, refund: NewRefund): SellerOrde
   return withDue(granting(order, priced), labels, together(priced, debt))
 }
 
-export function together(refund: Debt, debt: Debt): Debt {
-  return {
-    lines: debt.lines.length > 0 ? plus(debt.lines, refund.lines) : refund.lines,
-    withPostage: refund.withPostage || debt.withPostage,
-    rebate: addRebates(refund.rebate, debt.rebate),
-  }
+/** What the postage is too high, now that units are cancelled. */
+export function excessPostage(order: SellerOrderRow): number {
+  if (stateOf(order.lines) === 'cancelled' || isAllWithdrawn(order)) return postageLeft(order)
+  if (order.postage_rate === null) return 0
+  const { first, further } = order.postage_rate
+  const units = order.lines.reduce((sum, line) => sum + line.quantity - line.cancelled, 0)
+  return Math.max(0, postageLeft(order) - (first + further * (units - 1)))
+}
+
+/** Its buyer has withdrawn, and nothing is kept or open. Then the postage goes back, too (J42). */
+export const isAllWithdrawn = (order: SellerOrderRow): boolean =>
+  Boolean(order.withdrawals?.length) && unendedOf(order).length === 0
+
+/**
+ * Units get their price, but never more than is left of their line. An amount for the whole order
+ * is spread over what is then left of the lines, and only its excess is taken from the postage.
+ */
+function priceRefund(order: Paid, { lines, amount, ...wanted }: Wanted): Debt {
+  const [left, named] = [byLine(leftOfLines(order)), byLine(wanted.amounts)]
+  const price = byLine(pricesOf(order, lines))
+  const own = byLine(
+    amountsBy(order.lines, (line) => Math.max(-price(line), Math.min(named(line), left(line)))),
+  )
+  const room = order.lines.map((line) => left(line) - own(line))
+  const shares = fill(amount, room)
+  const postage = Math.min(postageLeft(order), wanted.postage + amount - sumOf(shares))
+  const taken = amountsBy(order.lines, (line, place) => own(line) + (shares[place] ?? 0))
+  const total = priceOf(order, lines) + sumOfAmounts(taken) + postage
+  // An earlier amount may have taken more than the lines had, so the whole order has a cap, too.
+  const cut = Math.min(total, Math.max(0, sumOfAmounts(taken) + postage - leftOf(order)))
+  const withPostage = postage > 0 && postage === order.postage
+  const rebate = rebateOf(taken, withPostage ? 0 : postage)
+  return { lines, withPostage, rebate: { ...rebate, adjustment: rebate.adjustment - cut } }
+}
+
+/** From now on, no other refund can have this money. */
+export function granting(order: SellerOrderRow, debt: Debt): SellerOrderRow {
+  const postage = postageIn(order, debt)
+  const isLast = postage > 0 && postage === postageLeft(order)
+  return withRebate(isLast ? { ...order, postage_state: 'owed' } : order, 'granted', debt.rebate)
 }
 
 export function withRebate(
@@ -65,17 +132,12 @@ export function withRebate(
   return { ...order, rebates: { ...rebates, [as]: addRebates(rebates[as], rebate) } }
 }
 
-/** From now on, no other refund can have this money. */
-export function granting(order: SellerOrderRow, debt: Debt): SellerOrderRow {
-  const postage = postageIn(order, debt)
-  const isLast = postage > 0 && postage === postageLeft(order)
-  return withRebate(isLast ? { ...order, postage_state: 'owed' } : order, 'granted', debt.rebate)
-}
-
-export const restOfSetOff: RefundLabels = {
-  kind: 'amount',
-  isRestocked: false,
-  reason: "The buyer's bank has taken back only a part.",
+export function together(refund: Debt, debt: Debt): Debt {
+  return {
+    lines: debt.lines.length > 0 ? plus(debt.lines, refund.lines) : refund.lines,
+    withPostage: refund.withPostage || debt.withPostage,
+    rebate: addRebates(refund.rebate, debt.rebate),
+  }
 }
 
 /** Lists a debt that is granted. The buyer is not paid again what a lost dispute has paid. */
@@ -107,6 +169,24 @@ export function withDue(order: SellerOrderRow, labels: RefundLabels, debt: Debt)
   return withDue(listed, { ...restOfSetOff, id }, { ...noDebt, rebate: uncovered })
 }
 
+export function listing(
+  order: SellerOrderRow,
+  { id: given, ...labels }: RefundLabels,
+  debt: Debt,
+): SellerOrderRow {
+  if (isNoDebt(debt)) return order
+  const { rebate, ...what } = debt
+  const refund_count = order.refund_count + (given === undefined ? 1 : 0)
+  const id = withRebateInId(given ?? orderRefundId(order.id, refund_count), rebate)
+  const due = { ...labels, ...what, id, ...(!isEmpty(rebate) && { rebate }) }
+  const listed = { ...order, refund_count, refunds: [...order.refunds, due] }
+  const guess = labels.isPaidElsewhere ? undefined : openGuessOf(order)
+  if (guess === undefined) return listed
+  const overtaking = { ...guess, overtaken: [...(guess.overtaken ?? []), id] }
+  const disputes = order.disputes?.map((one) => (one === guess ? overtaking : one)) ?? null
+  return { ...listed, disputes }
+}
+
 /**
  * No money moves through the marketplace, so the list has only what is to be recorded. What the
  * seller has yet to hand back stays out of it, and so is owed, like a refund that has failed.
@@ -114,6 +194,12 @@ export function withDue(order: SellerOrderRow, labels: RefundLabels, debt: Debt)
 function listingAtPickup(order: SellerOrderRow, labels: RefundLabels, debt: Debt): SellerOrderRow {
   if (!isUnpaid(order)) return labels.isPaidElsewhere ? listing(order, labels, debt) : order
   return listing(order, { ...labels, kind: 'unpaid', isPaidElsewhere: true }, debt)
+}
+
+export const restOfSetOff: RefundLabels = {
+  kind: 'amount',
+  isRestocked: false,
+  reason: "The buyer's bank has taken back only a part.",
 }
 
 /** Notes in a dispute that it has paid for this refund. */
@@ -137,52 +223,6 @@ function partOf(order: SellerOrderRow, debt: Debt, amount: number): LineRebate {
   return { ...rebateOf(lines, postage), adjustment: amount - postage }
 }
 
-export function listing(
-  order: SellerOrderRow,
-  { id: given, ...labels }: RefundLabels,
-  debt: Debt,
-): SellerOrderRow {
-  if (isNoDebt(debt)) return order
-  const { rebate, ...what } = debt
-  const refund_count = order.refund_count + (given === undefined ? 1 : 0)
-  const id = withRebateInId(given ?? orderRefundId(order.id, refund_count), rebate)
-  const due = { ...labels, ...what, id, ...(!isEmpty(rebate) && { rebate }) }
-  const listed = { ...order, refund_count, refunds: [...order.refunds, due] }
-  const guess = labels.isPaidElsewhere ? undefined : openGuessOf(order)
-  if (guess === undefined) return listed
-  const overtaking = { ...guess, overtaken: [...(guess.overtaken ?? []), id] }
-  const disputes = order.disputes?.map((one) => (one === guess ? overtaking : one)) ?? null
-  return { ...listed, disputes }
-}
-
-export const mayBeRefunded =
-  "A refund in Stripe's Dashboard may have paid this. The operator must first decide who bears that."
-
-export const openGuessOf = ({ disputes }: SellerOrderRow): Dispute | undefined =>
-  disputes?.find(({ state, isGuess }) => state === 'lost' && isGuess)
-
-/** Those that a buyer server may pay now. */
-export const payableOf = (order: SellerOrderRow): readonly OrderRefund[] =>
-  isReversing(order) ? order.refunds.slice(0, 1) : order.refunds
-
-export const without = (refundId: string, order: SellerOrderRow): SellerOrderRow => ({
-  ...order,
-  refunds: order.refunds.filter(({ id }) => id !== refundId),
-})
-
-/** The buyer has the money of this refund. */
-export function withRepaid(order: SellerOrderRow, due: OrderRefund): SellerOrderRow {
-  const { lines, withPostage, rebate } = debtIn(due)
-  const paid = counting(withRebate(without(due.id, order), 'refunded', rebate), 'refunded', lines)
-  const isLastPart = rebate.postage !== 0 && paid.rebates?.refunded.postage === order.postage
-  return withPostage || isLastPart ? { ...paid, postage_state: 'refunded' } : paid
-}
-
-export function withRepayment(order: SellerOrderRow, added: Repayment): SellerOrderRow {
-  const repayments = [...(order.repayments ?? []), added].slice(-orderLimits.repayments)
-  return { ...order, repayments }
-}
-
 /** Undefined: there is room for another refund. */
 export function tooManyRefunds(order: SellerOrderRow): { message: string } | undefined {
   const again = 'Try again in a minute.'
@@ -194,4 +234,101 @@ export function tooManyRefunds(order: SellerOrderRow): { message: string } | und
   }
   if (order.refunds.length < orderLimits.dueRefunds) return undefined
   return { message: `Too many refunds of order ${order.id} are waiting. ${again}` }
+}
+
+/** Why the amounts of this refund do not fit. Undefined: they do. */
+export function amountProblem(order: SellerOrderRow, wanted: Wanted): string | undefined {
+  const [left, named] = [byLine(leftOfLines(order)), byLine(wanted.amounts)]
+  // `named` may include a claim's deduction, which must not hide an amount that does not fit.
+  const asked = byLine(wanted.amounts.filter(({ amount }) => amount > 0))
+  const line = order.lines.find((one) => asked(one) > 0 && named(one) > left(one))
+  if (line) return `That is more than is left of ${line.name}.`
+  const totalWith = (more: Partial<Wanted>): number =>
+    totalOf(order, priceRefund(order, { ...wanted, ...more }))
+  const isCut = totalWith({}) - totalWith({ amount: 0 }) < wanted.amount
+  return isCut ? `That is more than is left of order ${order.id}.` : undefined
+}
+
+/** A reversal is the first in the list, and the refunds after it wait until it is counted. */
+export const isReversing = ({ refunds }: SellerOrderRow): boolean => refunds[0]?.kind === 'reversal'
+
+export const openGuessOf = ({ disputes }: SellerOrderRow): Dispute | undefined =>
+  disputes?.find(({ state, isGuess }) => state === 'lost' && isGuess)
+
+export const mayBeRefunded =
+  "A refund in Stripe's Dashboard may have paid this. The operator must first decide who bears that."
+
+/** Those that a buyer server may pay now. */
+export const payableOf = (order: SellerOrderRow): readonly OrderRefund[] =>
+  isReversing(order) ? order.refunds.slice(0, 1) : order.refunds
+
+export function dueMessage(order: SellerOrderRow, due: OrderRefund): DueRefund__Output {
+  const { id, kind, reason, isPaidElsewhere, disputeId, sellerId = 0 } = due
+  const debt = debtIn(due)
+  const { postage, adjustment } = debt.rebate
+  const taken = byLine(unspreadIn(debt.rebate) === 0 ? takenFromLines(order, debt) : [])
+  const amounts = order.lines
+    .map((line) => ({ itemId: itemId(line.category, line.serial), amount: taken(line) }))
+    .filter(({ amount }) => amount !== 0)
+  const rebate = postage === 0 && adjustment === 0 ? undefined : { postage, adjustment }
+  const isCharge =
+    (disputeId !== undefined &&
+      kind === 'amount' &&
+      [BANK_REASON, FOREIGN_REASON].includes(reason)) ||
+    undefined
+  const paid = { isPaidElsewhere, disputeId, isCharge }
+  return {
+    id,
+    purchaseId: order.purchase_id,
+    lines: unitsMessage(order, due.lines),
+    postageOf: postageIn(order, debt) === 0 ? [] : [senderOfOrder(order)],
+    restock: due.isRestocked,
+    reason,
+    sellerId,
+    decision: kind ? decisionMessage({ orderId: order.id, kind, rebate, amounts, ...paid }) : null,
+  }
+}
+
+/** A refund whose money the buyer has. */
+export type Repaid = {
+  readonly refundId: string
+  readonly purchaseId: string
+  readonly lines: readonly Units[]
+  /** The senders whose postage it includes. */
+  readonly postageOf: readonly string[]
+  /** These two matter if a restore has lost the decision. A log of 0.3.0 has only the first. */
+  readonly isReturn?: boolean | undefined
+  readonly decision?: RefundDecision | undefined
+}
+
+/** The entry of the order's list that was paid, if it was paid exactly as the order had decided. */
+export function dueFor(order: SellerOrderRow, repaid: Repaid): OrderRefund | undefined {
+  const due = order.refunds.find(({ id }) => id === repaid.refundId)
+  if (due === undefined || order.purchase_id !== repaid.purchaseId) return undefined
+  const hasPostage = postageIn(order, debtIn(due)) !== 0
+  const strayUnits = [
+    ...minus(repaid.lines, due.lines),
+    ...minus(due.lines, repaid.lines),
+    ...minus(due.lines, owedOf(order)),
+  ]
+  const isSame = strayUnits.length === 0 && hasPostage === repaid.postageOf.length > 0
+  return isSame ? due : undefined
+}
+
+/** The buyer has the money of this refund. */
+export function withRepaid(order: SellerOrderRow, due: OrderRefund): SellerOrderRow {
+  const { lines, withPostage, rebate } = debtIn(due)
+  const paid = counting(withRebate(without(due.id, order), 'refunded', rebate), 'refunded', lines)
+  const isLastPart = rebate.postage !== 0 && paid.rebates?.refunded.postage === order.postage
+  return withPostage || isLastPart ? { ...paid, postage_state: 'refunded' } : paid
+}
+
+export const without = (refundId: string, order: SellerOrderRow): SellerOrderRow => ({
+  ...order,
+  refunds: order.refunds.filter(({ id }) => id !== refundId),
+})
+
+export function withRepayment(order: SellerOrderRow, added: Repayment): SellerOrderRow {
+  const repayments = [...(order.repayments ?? []), added].slice(-orderLimits.repayments)
+  return { ...order, repayments }
 }

@@ -7,12 +7,18 @@ import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
 import type { Units } from '../../items/tables.ts'
 import { type SellerOrderRow } from '../tables.ts'
 import { type News, withNews } from './bank.ts'
-import { answerClaim, changeClaim, withNewClaim, withPostageClaimed } from './claims.ts'
-import { withDue, withRefund, withRepayment } from './due.ts'
-import { dueFor, dueMessage } from './messages.ts'
+import {
+  answerClaim,
+  changeClaim,
+  heldOf,
+  returnable,
+  withNewClaim,
+  withPostageClaimed,
+} from './claims.ts'
+import { amountProblem, dueFor, dueMessage, withDue, withRefund, withRepayment } from './due.ts'
 import { withEarlierCharge, withEarlierSpread } from './older/earlier-amounts.ts'
 import { differentIn030, differentIn040 } from './older/rules.ts'
-import { amountProblem, type Debt, heldOf, returnable, takenByBank } from './rules.ts'
+import { type Debt, takenByBank } from './amounts.ts'
 
 /** The rules in which releases differ, as they are today. */
 const current = {

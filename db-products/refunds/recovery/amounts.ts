@@ -3,10 +3,18 @@ import { itemId } from '../../../common/ids.ts'
 import { fill, sumOf } from '../../../common/ledger/shares.ts'
 import { noRebate, type RefundDecision, type RefundKind } from '../../../common/orders/refunds.ts'
 import type { Units } from '../../items/tables.ts'
-import { addRebates, amountsBy, byLine, pricesOf, rebateOf } from '../../orders/money/amounts.ts'
+import {
+  addRebates,
+  amountsBy,
+  byLine,
+  debtOf,
+  leftOfLines,
+  pricesOf,
+  rebateOf,
+  reductionsOf,
+} from '../../orders/money/amounts.ts'
 import { withRebate } from '../../orders/money/due.ts'
-import { withoutGrant } from '../../orders/money/late-win.ts'
-import { debtOf, leftOfLines, reductionsOf } from '../../orders/money/rules.ts'
+import { withoutGrant } from '../../orders/money/bank.ts'
 import type { LineRebate, OrderRefund, SellerOrderRow } from '../../orders/tables.ts'
 
 type Known = {

@@ -8,9 +8,8 @@ import { lateWinId, noRebate, type RefundDecision } from '../../../common/orders
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import type { Dispute, SellerOrderRow } from '../../orders/tables.ts'
 import { refunds } from '../../sales/tables.ts'
-import { addRebates } from '../../orders/money/amounts.ts'
+import { addRebates, type Debt } from '../../orders/money/amounts.ts'
 import { paying } from '../../orders/money/due.ts'
-import type { Debt } from '../../orders/money/rules.ts'
 
 /** The order may know nothing of the dispute. Then it is open, until a server tells its end again. */
 export function withLostSetOff(

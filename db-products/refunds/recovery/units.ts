@@ -6,9 +6,8 @@ import type { Units } from '../../items/tables.ts'
 import { atMost, minus, unitsBy } from '../../items/units.ts'
 import { answeringClaims, withoutAmount } from '../../orders/money/claims.ts'
 import type { Rules } from '../../orders/money/versions.ts'
-import { withCancellation } from '../../orders/rows.ts'
 import type { Return, SellerOrderRow } from '../../orders/tables.ts'
-import { counting, keptOf, openOf } from '../../orders/units.ts'
+import { counting, keptOf, openOf, withCancellation } from '../../orders/units.ts'
 
 /** A copy shows the refunds of which its owner has told nothing yet, or never will. */
 export function followingRefunds(copy: SellerOrderRow): SellerOrderRow {

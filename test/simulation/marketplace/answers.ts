@@ -19,7 +19,7 @@ import { balances, creditNotes, releases } from '../../../db-products/ledger/tab
 import { versionsSql } from '../../../db-products/numbers.ts'
 import { itemsToMarkSql, MARKED_AT_ONCE } from '../../../db-products/items/marking.ts'
 import { restoredOrdersSql } from '../../../db-products/fulfilment/cancel.ts'
-import { ordersOfPurchaseSql } from '../../../db-products/orders/rows.ts'
+import { ordersOfPurchaseSql } from '../../../db-products/orders/access.ts'
 import { REMINDED_AT_ONCE, waitingOrdersSql } from '../../../db-products/fulfilment/reminders.ts'
 import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/tables.ts'
 import { reservations } from '../../../db-products/reservations/tables.ts'

@@ -7,7 +7,7 @@ import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { withoutWords } from '../../../db-products/orders/erased.ts'
 import { orderMessage, type OrderView } from '../../../db-products/orders/messages.ts'
-import { orderAt } from '../../../db-products/orders/rows.ts'
+import { orderAt } from '../../../db-products/orders/access.ts'
 import { returnedText } from '../../../roles/api/order-progress.ts'
 import { type BuyersRequest, leftOf, refundForRequest } from '../../../roles/api/order-money.ts'
 import {

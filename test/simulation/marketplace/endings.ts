@@ -13,7 +13,7 @@ import {
 import type { ItemReference } from '../../../db-products/fields.ts'
 import { orderMessage } from '../../../db-products/orders/messages.ts'
 import { asDecided } from '../../../db-products/orders/queries.ts'
-import { orderAt } from '../../../db-products/orders/rows.ts'
+import { orderAt } from '../../../db-products/orders/access.ts'
 import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { salesOfPurchaseSql } from '../../../db-products/sales/restock.ts'
 import { sales } from '../../../db-products/sales/tables.ts'

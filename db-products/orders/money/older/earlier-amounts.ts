@@ -7,9 +7,18 @@ import { shareOf } from '../../../../common/ledger/rates.ts'
 import { divide, fill } from '../../../../common/ledger/shares.ts'
 import { noRebate } from '../../../../common/orders/refunds.ts'
 import type { Dispute, LineRebate, Return, SellerOrderRow } from '../../tables.ts'
-import { addRebates, amountsBy, byLine, pricesOf, rebateOf, unspreadIn } from '../amounts.ts'
+import {
+  addRebates,
+  amountsBy,
+  byLine,
+  grantedOf,
+  leftOfLines,
+  type Paid,
+  pricesOf,
+  rebateOf,
+  unspreadIn,
+} from '../amounts.ts'
 import type { News } from '../bank.ts'
-import { grantedOf, leftOfLines, type Paid } from '../rules.ts'
 
 const lacksLines = ({ amount, amounts }: Return): boolean => amount !== undefined && !amounts
 
