@@ -21,10 +21,9 @@ import { deletionCalls } from './deletion/calls.ts'
 import { creationCalls } from './editing/create.ts'
 import { editCalls } from './editing/edit.ts'
 import { orderCalls } from './fulfilment/calls.ts'
-import { correctionCalls } from './fulfilment/corrections.ts'
+import { cancelCalls } from './fulfilment/cancel.ts'
 import { endingCalls } from './fulfilment/endings.ts'
 import { goingLiveCalls } from './fulfilment/going-live.ts'
-import { noShowCalls } from './fulfilment/no-shows.ts'
 import { balanceQueries } from './ledger/balances.ts'
 import { feeCalls } from './ledger/fees.ts'
 import { partnerPaymentCalls } from './ledger/partners.ts'
@@ -97,8 +96,7 @@ export const productsCalls = {
   ...orderCalls,
   ...returnCalls,
   withdrawFromOrder,
-  ...correctionCalls,
-  ...noShowCalls,
+  ...cancelCalls,
   ...refundingCalls,
   ...disputeCalls,
   ...countingCalls,
@@ -146,7 +144,7 @@ export const productsCalls = {
   reserveForDelivery: reservationCalls.reserve,
   setLocalTerms: shippingCalls.setShipping,
   listSellerOrders: orderQueries.searchSellerOrders,
-  writeOffOrder: orderCalls.cancelOrder,
+  writeOffOrder: cancelCalls.cancelOrder,
   refundLines: refundingCalls.refundOrder,
   recordRepayment: refundingCalls.repeatRefunds,
   refundTradedUnits: tradedRefundCalls.refundTradedSale,

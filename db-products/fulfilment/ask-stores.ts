@@ -7,10 +7,10 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost, minus, plus } from '../items/units.ts'
-import { settling } from '../orders/money/bank.ts'
-import { leftOf } from '../orders/money/amounts.ts'
 import { orderAt } from '../orders/access.ts'
-import { type DecidedCancellation, type SellerOrderRow } from '../orders/tables.ts'
+import { leftOf } from '../orders/money/amounts.ts'
+import { settling } from '../orders/money/bank.ts'
+import type { DecidedCancellation, SellerOrderRow } from '../orders/tables.ts'
 import {
   openOf,
   type Placed,
@@ -22,7 +22,7 @@ import {
 import { updateStore } from '../stores/shelves.ts'
 import { type StoreOrderRow, storeOrders } from '../stores/tables.ts'
 import { noteCancellation, putOrder } from './changes.ts'
-import { endUncollected } from './uncollected.ts'
+import { endUncollected } from './pickups.ts'
 import { freeUnits } from './units.ts'
 
 /** Those of these open units that a cancellation would take from a store that has accepted them. */
@@ -35,13 +35,6 @@ export async function takenFromStores(
   // Before 0.6.0, only a buyer can ask a till to give units up.
   if (accepted.length === 0 || !(await isGroupAt('0.6.0', tables))) return []
   return minus(units, minus(openOf(placed.order), accepted))
-}
-
-/** Makes the tills that have accepted parts of an order fetch its request. */
-export async function tellTills({ parts }: Placed, tables: TableSession): Promise<void> {
-  for (const { state, store_id } of parts) {
-    if (state === 'accepted' && store_id !== null) await updateStore(store_id, () => ({}), tables)
-  }
 }
 
 /**
@@ -88,10 +81,11 @@ export async function askStores(
   )
 }
 
-/** Nobody waits for a till about these units any more. */
-export function withoutDecided(order: SellerOrderRow, units: readonly Units[]): SellerOrderRow {
-  const decided = order.cancel_request?.decided
-  return decided ? withDecided(order, { ...decided, lines: minus(decided.lines, units) }) : order
+/** Makes the tills that have accepted parts of an order fetch its request. */
+export async function tellTills({ parts }: Placed, tables: TableSession): Promise<void> {
+  for (const { state, store_id } of parts) {
+    if (state === 'accepted' && store_id !== null) await updateStore(store_id, () => ({}), tables)
+  }
 }
 
 /**
@@ -143,4 +137,10 @@ export async function dropUnaccepted(orderId: number, tables: TableSession): Pro
   const gone = minus(decided.lines, unitsIn(await withParts(order, tables), 'accepted'))
   if (gone.length === 0) return
   await putOrder(withoutDecided(order, gone), tables)
+}
+
+/** Nobody waits for a till about these units any more. */
+export function withoutDecided(order: SellerOrderRow, units: readonly Units[]): SellerOrderRow {
+  const decided = order.cancel_request?.decided
+  return decided ? withDecided(order, { ...decided, lines: minus(decided.lines, units) }) : order
 }

@@ -21,7 +21,7 @@ import {
 import type { ItemReference } from '../fields.ts'
 import { salesOfPurchaseSql } from '../sales/restock.ts'
 import { sales } from '../sales/tables.ts'
-import { orderCalls } from './calls.ts'
+import { cancelCalls } from './cancel.ts'
 import { orderAt, ordersOfPurchaseSql } from '../orders/access.ts'
 import { sellerOrders } from '../orders/tables.ts'
 
@@ -96,7 +96,7 @@ it('other sellers and buyers cannot tell an order from one that does not exist [
 
 it.each([{}, { sellerId: seller, buyerId: buyer }])('a cancellation by %j is refused', (who) => {
   const request = { orderId: 1, lines: [], reason: '', ...who }
-  expect(refusalOf(() => parse(orderCalls.cancelOrder, request))).toEqual(invalid(''))
+  expect(refusalOf(() => parse(cancelCalls.cancelOrder, request))).toEqual(invalid(''))
 })
 
 it('a refusal says how many units are left [J9, J11]', async () => {

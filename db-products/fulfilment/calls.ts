@@ -1,112 +1,92 @@
-/** The commands that ship and cancel the units of an order. */
+/**
+ * The commands with which a seller delivers an order: as parcels, or at a place of pickup. A
+ * store's till reports its own deliveries (tills/reports.ts), and cancel.ts has the other way to
+ * end.
+ */
 import { z } from 'zod'
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
+import { keptUntilMs } from '../../common/orders/pickups.ts'
+import { minuteText } from '../../common/time.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
-import * as field from '../fields.ts'
 import type { Units } from '../items/tables.ts'
 import { minus } from '../items/units.ts'
 import {
   choose,
   estimateOrder,
   findOrder,
+  ifManyLines,
+  notOpen,
   numberInOrder,
-  ownOrder,
-  reason,
+  openOrder,
   sellersOrder,
   tracking,
   unlessOfHouse,
-  untracked,
   wantedLines,
 } from '../orders/access.ts'
-import { mailChanges } from '../orders/mails.ts'
+import { mailAbout, mailChanges } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { tooManyRefunds } from '../orders/money/due.ts'
+import { waitOf } from '../orders/pickup-wait.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
 import { openOf, type Placed, unitsIn, withParts, withShipment } from '../orders/units.ts'
-import { force } from '../stores/access.ts'
-import { fateConflict } from './ask-stores.ts'
-import { askOwner, cancelForBuyer, cancelNow, cancelOrAsk } from './cancel.ts'
-import { askSeller, declineCancellation, declinedProblem } from './cancel-requests.ts'
+import { askStores } from './ask-stores.ts'
 import { notePickupChanged, putOrder } from './changes.ts'
+import { endUncollected, isAllThere, notCollected, withReadiness } from './pickups.ts'
 import { sendable, sendUnits } from './units.ts'
-import { writeOffProblem } from './write-off.ts'
 
 const shipment = sellersOrder.extend({ lines: wantedLines, ...tracking })
 
 /** `number`: what the next shipment would have got when the seller looked at the order. */
 const numberedShipment = shipment.extend({ number: numberInOrder })
 
-const cancellation = ownOrder
-  .safeExtend({ lines: wantedLines, reason, writesOff: unlessEmpty(z.literal(true)), force })
-  .refine(({ writesOff, sellerId }) => !writesOff || sellerId !== undefined, {
-    path: ['writesOff'],
-    error: 'is only for the seller',
-  })
-  .refine((named) => !named.force || named.sellerId !== undefined, {
-    path: ['force'],
-    error: 'is only for the seller',
-  })
+const correction = sellersOrder.extend({ number: numberInOrder, ...tracking })
 
-/** Without lines, a command takes all that is open. So it cannot be repeated. */
-function costlyFor({ lines, sellerId, buyerId }: Omit<z.output<typeof cancellation>, 'reason'>) {
-  return field.areManyLines(lines) ? (sellerId ?? `buyer ${buyerId}`) : undefined
-}
-
-const cancelling = command('cancelOrder', {
-  callers: ['sellers', 'buyers'],
+const declared = {
+  callers: ['sellers'],
   callersWith: unlessOfHouse,
   route: 'order',
-  refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
-  shape: cancellation,
-  costlyFor,
   weigh: estimateOrder,
-  apply: cancelOrder,
   reply: orderReply,
-})
+} as const
+
+const shipping = {
+  ...declared,
+  refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
+  costlyFor: ifManyLines,
+} as const
+
+/** These can be repeated at will, and store the whole order each time. */
+const updating = {
+  ...declared,
+  refusals: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION'],
+  costlyFor: ({ sellerId }: z.output<typeof sellersOrder>): number => sellerId,
+} as const
 
 export const orderCalls = {
-  shipOrder: command('shipOrder', {
-    callers: ['sellers'],
-    callersWith: unlessOfHouse,
-    route: 'order',
-    refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
-    shape: shipment,
-    costlyFor,
-    weigh: estimateOrder,
-    apply: shipOrder,
-    reply: orderReply,
-  }),
+  shipOrder: command('shipOrder', { ...shipping, shape: shipment, apply: shipOrder }),
 
   /** Repeats need no key, so they may come from another file, on another day. */
-  shipOnce: command('shipOnce', {
-    callers: ['sellers'],
-    callersWith: unlessOfHouse,
-    route: 'order',
-    refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
-    shape: numberedShipment,
-    costlyFor,
-    weigh: estimateOrder,
-    apply: shipOnce,
-    reply: orderReply,
+  shipOnce: command('shipOnce', { ...shipping, shape: numberedShipment, apply: shipOnce }),
+
+  /** Gives a shipment another carrier or tracking number. */
+  correctShipment: command('correctShipment', {
+    ...updating,
+    shape: correction,
+    apply: correctShipment,
   }),
 
-  cancelOrder: cancelling,
-  declineCancellation,
-}
+  /** The seller has brought its units to the place of pickup. */
+  markReady: command('markReady', { ...updating, shape: sellersOrder, apply: markReady }),
 
-const notOpen = ({ state }: SellerOrderRow, message: string): Outcome<never> =>
-  refuse('ORDER_NOT_OPEN', { message, details: { state } })
-
-async function openOrder(
-  named: z.output<typeof ownOrder>,
-  tables: TableSession,
-): Promise<Outcome<SellerOrderRow>> {
-  const found = await findOrder(named, tables)
-  if (!found.ok || found.value.state === 'open') return found
-  return notOpen(found.value, `Order ${named.orderId} is already ${found.value.state}.`)
+  /** Ends a pickup for which nobody came. */
+  endPickup: command('endPickup', {
+    ...updating,
+    refusals: [...updating.refusals, 'QUANTITY_LIMIT'],
+    shape: sellersOrder,
+    apply: endPickup,
+  }),
 }
 
 async function shipOrder(
@@ -167,35 +147,103 @@ async function send(
   return await viewOf(shipped, tables)
 }
 
-async function cancelOrder(
-  { lines: wanted, reason, writesOff, force: isForced, ...named }: z.output<typeof cancellation>,
+const no = (message: string): Outcome<never> => refuse('ILLEGAL_TRANSITION', { message })
+
+async function correctShipment(
+  { number, carrier, trackingNumber, ...named }: z.output<typeof correction>,
+  tables: TableSession,
+): Promise<Outcome<OrderView>> {
+  const found = await unsharedOrder(named, tables)
+  if (!found.ok) return found
+  const order = found.value
+  const shipment = order.shipments[number - 1]
+  if (shipment === undefined) {
+    return refuse('ORDER_NOT_FOUND', { message: `Order ${order.id} has no shipment ${number}.` })
+  }
+  if (shipment.store !== null) return no('A store has handed this over, without a carrier.')
+  if (shipment.carrier === carrier && shipment.trackingNumber === trackingNumber) {
+    return await viewOf(order, tables)
+  }
+  const corrections = order.shipments.flatMap(({ former = [] }) => former).length
+  if (corrections >= orderLimits.corrections) {
+    return no(`The shipments of an order can be corrected ${orderLimits.corrections} times.`)
+  }
+  const was = { carrier: shipment.carrier, trackingNumber: shipment.trackingNumber }
+  const corrected = {
+    ...shipment,
+    carrier,
+    trackingNumber,
+    former: [...(shipment.former ?? []), was],
+  }
+  await mailAbout(order, { buyer: { kind: 'tracking', number } }, tables)
+  const shipments = order.shipments.with(number - 1, corrected)
+  return await viewOf(await putOrder({ ...order, shipments }, tables), tables)
+}
+
+async function markReady(
+  named: z.output<typeof sellersOrder>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<OrderView>> {
-  const found = await openOrder(named, tables)
+  const found = await unsharedOrder(named, tables)
   if (!found.ok) return found
   const order = found.value
-  const { origin, sharing } = order
-  if (origin && !sharing) return notOpen(order, untracked(origin.partner, 'cancellations'))
-  const lines = choose(order, wanted, { units: openOf(order), verb: 'cancelled' })
-  if (typeof lines === 'string') return notOpen(order, lines)
-  if (sharing?.side === 'buying') {
-    return await viewOf(await askOwner({ ...order, sharing }, { lines, reason }, tables), tables)
+  if (order.pickup === null) return no(`Order ${order.id} is not collected.`)
+  const atStores = unitsIn(await withParts(order, tables), 'waiting', 'offered', 'accepted')
+  if (minus(openOf(order), atStores).length === 0) {
+    return no(`You have nothing to bring for order ${order.id}.`)
   }
-  const tooMany = tooManyRefunds(order)
+  if (order.ready_at_ms !== null) return await viewOf(order, tables)
+  await mailAbout(order, { buyer: { kind: 'ready' } }, tables)
+  const ready = await withReadiness({ ...order, ready_at_ms: groupTimeMs }, tables, groupTimeMs)
+  return await viewOf(await putOrder(ready, tables), tables)
+}
+
+/** The copy at a partner could not show the change. */
+async function unsharedOrder(
+  named: z.output<typeof sellersOrder>,
+  tables: TableSession,
+): Promise<Outcome<SellerOrderRow>> {
+  const found = await findOrder(named, tables)
+  if (!found.ok || found.value.sharing === null) return found
+  return no(`The buyer is at ${found.value.sharing.partner}, which cannot be told of this.`)
+}
+
+/** What a till has accepted ends when that gives it up, because it may have handed it over. */
+async function endPickup(
+  named: z.output<typeof sellersOrder>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<OrderView>> {
+  const found = await findOrder(named, tables)
+  if (!found.ok) return found
+  const placed = await withParts(found.value, tables)
+  const message = endProblem(placed)
+  if (message !== undefined) return refuse('ILLEGAL_TRANSITION', { message })
+  const tooMany = tooManyRefunds(placed.order)
   if (tooMany) return refuse('QUANTITY_LIMIT', tooMany)
-  const placed = await withParts(order, tables)
-  const problem = writesOff && (await writeOffProblem(placed, lines, tables))
-  if (problem) return notOpen(order, problem)
-  if (named.buyerId === undefined) {
-    const bySeller = { lines, reason, by: 'seller', isRestocked: !writesOff } as const
-    const conflict = !isForced && (await fateConflict(placed, bySeller, tables))
-    if (conflict) return notOpen(order, conflict)
-    const cancel = isForced ? cancelNow : cancelOrAsk
-    return await viewOf(await cancel(placed, bySeller, tables), tables)
+  const atStore = unitsIn(placed, 'accepted')
+  const own = { lines: minus(openOf(placed.order), atStore), atMs: groupTimeMs }
+  const order = await endUncollected(placed.order, own, tables)
+  const asked = { ...notCollected, lines: atStore, isRestocked: true }
+  return await viewOf(await askStores({ ...placed, order }, asked, tables), tables)
+}
+
+/** A sentence, unless the order can be ended. */
+function endProblem(placed: Placed): string | undefined {
+  const { id, pickup, state, is_restored, cancel_request } = placed.order
+  if (pickup === null) return `Order ${id} is no pickup.`
+  if (state !== 'open') return `Order ${id} has ended already.`
+  if (is_restored) {
+    return `Order ${id} is from a backup, and may have been collected. Hand it over, or cancel it.`
   }
-  const declined = await declinedProblem(placed, lines, tables)
-  if (declined) return notOpen(order, declined)
-  const cancelled = await cancelForBuyer(placed, { lines, reason }, tables)
-  return await viewOf(await askSeller(cancelled, tables, groupTimeMs), tables)
+  if (cancel_request?.askedAtMs !== undefined) {
+    return `The buyer has asked to cancel order ${id}. Agree or decline first.`
+  }
+  if (cancel_request !== null) return `Order ${id} waits for its till to agree to a cancellation.`
+  const wait = waitOf(placed.order)
+  if (wait === undefined || !isAllThere(placed)) return `Order ${id} is not ready for pickup yet.`
+  if (wait.stage === 'overdue') return undefined
+  const until = minuteText(keptUntilMs(wait.stage, wait.sinceMs))
+  return `Order ${id} is kept for its buyer until ${until}, or up to an hour longer. Before that, you can only cancel it.`
 }

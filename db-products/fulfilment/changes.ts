@@ -8,18 +8,48 @@ import { openUnits, stateOf } from '../../common/orders/orders.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Units } from '../items/tables.ts'
-import { countOf } from '../items/units.ts'
-import { bookChanges, showIfEarlier } from '../ledger/orders.ts'
+import { countOf, minus, unitsBy } from '../items/units.ts'
+import { bookChanges, openBooks, showIfEarlier } from '../ledger/orders.ts'
+import { orderAt } from '../orders/access.ts'
+import { asPaid, isUnpaid, withPayment } from '../orders/at-pickup.ts'
 import { laterWordsOf } from '../orders/later-words.ts'
 import { mailChanges } from '../orders/mails.ts'
 import { rulesOf } from '../orders/money/versions.ts'
-import { orderAt } from '../orders/access.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { type Cancelled, counting, withCancellation } from '../orders/units.ts'
+import { countUnpaid } from '../orders/unpaid-units.ts'
 import { countInSale } from '../sales/restock.ts'
 import { updateStore } from '../stores/shelves.ts'
 import { cancelUnits } from '../trades/trades.ts'
-import { followPayment } from './payment.ts'
+import { allowVotes } from '../votes/allow.ts'
+
+/**
+ * Like putOrder(), after withRefund(). The buyer of a partner gets the money from that partner. So
+ * there is nothing to wait for here: the refund is counted at once, and lowers the trade.
+ */
+export async function putOwing(
+  order: SellerOrderRow,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const { purchase_id, refunds } = order
+  await notePickupChanged(order, tables)
+  if (refunds.length === 0 || partnerOfReservation(purchase_id) === undefined) {
+    return await putOrder(order, tables)
+  }
+  const units = refunds.flatMap(({ lines }) => lines)
+  await countInSales(order, units, tables)
+  const lines = order.lines.map(({ category, serial }) => {
+    return { itemId: itemId(category, serial), quantity: countOf(serial, units) }
+  })
+  const hasPostage = refunds.some(({ withPostage }) => withPostage)
+  const postageOf = hasPostage ? [order.seller_id ?? 0] : []
+  await cancelUnits(purchase_id, { lines, postageOf }, tables)
+  const postage_state = hasPostage ? 'refunded' : order.postage_state
+  return await putOrder(
+    { ...counting(order, 'refunded', units), refunds: [], postage_state },
+    tables,
+  )
+}
 
 /** Works out the columns that follow from others, and the seller's ledger. Returns the new row. */
 export async function putOrder(
@@ -63,46 +93,49 @@ function sharingOf({
   return { sharing, untold_to: hasRequests ? sharing.partner : null }
 }
 
-/** A part has moved to another store, or was accepted. The copy at a partner shows that, too. */
-export async function notePartMoved(
-  { order_id, purchase_id }: { readonly order_id: number | null; readonly purchase_id: string },
-  tables: TableSession,
-): Promise<void> {
-  if (order_id === null || partnerOfReservation(purchase_id) === undefined) return
-  await putOrder(await orderAt(order_id, tables), tables)
-}
-
-/** The till of a pickup shows what else the buyer gets, so it needs an update when that changes. */
-export async function notePickupChanged({ pickup }: SellerOrderRow, tables: TableSession) {
-  if (pickup !== null) await updateStore(pickup.storeId, () => ({}), tables)
-}
-
 /**
- * Like putOrder(), after withRefund(). The buyer of a partner gets the money from that partner. So
- * there is nothing to wait for here: the refund is counted at once, and lowers the trade.
+ * For an order that its buyer has yet to pay at the pickup, before its change is stored. If this is
+ * the first hand-over, the order is paid: it gets its receipt, and the seller owes the commission.
+ * Returns the row to store.
  */
-export async function putOwing(
-  order: SellerOrderRow,
+async function followPayment(
+  changed: SellerOrderRow,
   tables: TableSession,
 ): Promise<SellerOrderRow> {
-  const { purchase_id, refunds } = order
-  await notePickupChanged(order, tables)
-  if (refunds.length === 0 || partnerOfReservation(purchase_id) === undefined) {
-    return await putOrder(order, tables)
-  }
-  const units = refunds.flatMap(({ lines }) => lines)
-  await countInSales(order, units, tables)
-  const lines = order.lines.map(({ category, serial }) => {
-    return { itemId: itemId(category, serial), quantity: countOf(serial, units) }
-  })
-  const hasPostage = refunds.some(({ withPostage }) => withPostage)
-  const postageOf = hasPostage ? [order.seller_id ?? 0] : []
-  await cancelUnits(purchase_id, { lines, postageOf }, tables)
-  const postage_state = hasPostage ? 'refunded' : order.postage_state
-  return await putOrder(
-    { ...counting(order, 'refunded', units), refunds: [], postage_state },
-    tables,
-  )
+  const { id, buyer_id, seller_id, at_pickup } = changed
+  if (at_pickup === null || !isUnpaid(changed)) return changed
+  const before = (await tables.get(sellerOrders, { id })) ?? changed
+  const freed = minus(wantedIn(before), wantedIn(changed))
+  await countUnpaid({ buyer_id, lines: freed }, 'freed', tables)
+  const order = withPayment(changed)
+  if (isUnpaid(order) || seller_id === null) return order
+  const paid = { buyer_id, lines: wantedIn(order) }
+  await countUnpaid(paid, 'paid', tables)
+  await allowVotes(paid, tables)
+  if (order.mode === 'set_aside') return order
+  // The marketplace never has this money, so there is nothing to hold.
+  const terms = { commissionPpm: at_pickup.commissionPpm, holdMs: 0 }
+  // A restore may have lost the hand-over, and kept a later refund. That gets its credit note next.
+  await openBooks({ ...asPaid(order), seller_id, rebates: null }, terms, tables)
+  return order
+}
+
+const wantedIn = ({ lines }: SellerOrderRow): ReturnType<typeof unitsBy> =>
+  unitsBy(lines, ({ quantity, cancelled }) => quantity - cancelled)
+
+/** For units that have left their parts. */
+export async function noteCancellation(
+  order: SellerOrderRow,
+  { isRestocked = true, ...cancelled }: Cancelled & { readonly isRestocked?: boolean },
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const { lines, by, isUncollected } = cancelled
+  const usual = isUncollected ? 'It was not collected.' : `The ${by} has cancelled this order.`
+  const reason = by === 'marketplace' ? cancelled.reason : usual
+  const refund = { lines, reason, isRestocked, kind: 'cancellation' } as const
+  const changed = (await rulesOf(tables)).withRefund(withCancellation(order, cancelled), refund)
+  await mailChanges(order, changed, tables)
+  return await putOwing(changed, tables)
 }
 
 /** These units are refunded, so they no longer count as sold. The sales of a copy are a partner's. */
@@ -118,17 +151,16 @@ export async function countInSales(
   }
 }
 
-/** For units that have left their parts. */
-export async function noteCancellation(
-  order: SellerOrderRow,
-  { isRestocked = true, ...cancelled }: Cancelled & { readonly isRestocked?: boolean },
+/** A part has moved to another store, or was accepted. The copy at a partner shows that, too. */
+export async function notePartMoved(
+  { order_id, purchase_id }: { readonly order_id: number | null; readonly purchase_id: string },
   tables: TableSession,
-): Promise<SellerOrderRow> {
-  const { lines, by, isUncollected } = cancelled
-  const usual = isUncollected ? 'It was not collected.' : `The ${by} has cancelled this order.`
-  const reason = by === 'marketplace' ? cancelled.reason : usual
-  const refund = { lines, reason, isRestocked, kind: 'cancellation' } as const
-  const changed = (await rulesOf(tables)).withRefund(withCancellation(order, cancelled), refund)
-  await mailChanges(order, changed, tables)
-  return await putOwing(changed, tables)
+): Promise<void> {
+  if (order_id === null || partnerOfReservation(purchase_id) === undefined) return
+  await putOrder(await orderAt(order_id, tables), tables)
+}
+
+/** The till of a pickup shows what else the buyer gets, so it needs an update when that changes. */
+export async function notePickupChanged({ pickup }: SellerOrderRow, tables: TableSession) {
+  if (pickup !== null) await updateStore(pickup.storeId, () => ({}), tables)
 }

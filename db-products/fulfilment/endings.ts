@@ -8,8 +8,8 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { settleOwed } from '../items/stock.ts'
 import { plus } from '../items/units.ts'
-import { withParts } from '../orders/units.ts'
 import { orderAt } from '../orders/access.ts'
+import { withParts } from '../orders/units.ts'
 import { force, serialNumber } from '../stores/access.ts'
 import { jsonReply } from '../stores/messages.ts'
 import { takeBack, unassigned, unitsOf } from '../stores/orders.ts'
@@ -18,7 +18,7 @@ import { isOpen, isRestored, type StoreOrderRow, storeOrders } from '../stores/t
 import { askStores, dropUnaccepted, fateConflict } from './ask-stores.ts'
 import { cancel, deliver, putDelivered, routeSome } from './parts.ts'
 import { deliverAgain } from './restored.ts'
-import { waitingProblem } from './write-off.ts'
+import { waitingProblem } from './units.ts'
 
 const ending = z.object({
   sellerId: field.accountId,

@@ -6,8 +6,8 @@ import { lastNumber, nextNumber } from '../../replication/state-machine/counters
 import { addToItem, settleOwed } from '../items/stock.ts'
 import { items } from '../items/tables.ts'
 import { unitsBy } from '../items/units.ts'
-import { mailChanges } from '../orders/mails.ts'
 import { orderAt } from '../orders/access.ts'
+import { mailChanges } from '../orders/mails.ts'
 import { withShipment } from '../orders/units.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import { Step } from '../step.ts'
@@ -29,7 +29,7 @@ import { cancelUnits } from '../trades/trades.ts'
 import { noteCancellation, notePartMoved, notePickupChanged, putOrder } from './changes.ts'
 import { notePickupMoved } from './pickups.ts'
 import { type Part, partsOf, withinLimit } from './routing.ts'
-import { lowerOwed, writeOff } from './write-off.ts'
+import { lowerOwed, writeOff } from './units.ts'
 
 /** With an `orderId`, all sales are of that order. */
 type Sold = {

@@ -8,15 +8,27 @@ import {
 } from '../../common/orders/pickups.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
+import type { Units } from '../items/tables.ts'
 import { minus } from '../items/units.ts'
+import { orderAt } from '../orders/access.ts'
+import { isUnpaid } from '../orders/at-pickup.ts'
 import { mailAbout } from '../orders/mails.ts'
 import { waitOf } from '../orders/pickup-wait.ts'
-import { orderAt } from '../orders/access.ts'
 import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
-import { openOf, type Placed, unitsIn, withParts } from '../orders/units.ts'
+import {
+  openOf,
+  perishableAmong,
+  type Placed,
+  unitsIn,
+  unitsMessage,
+  withParts,
+  withShipment,
+} from '../orders/units.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
+import { noteCancellation, notePickupChanged, putOrder } from './changes.ts'
+import { freeUnits } from './units.ts'
 
-export const pickupMail = (text: PickupEvent) => ({ kind: 'pickup', text }) as const
+const pickupMail = (text: PickupEvent) => ({ kind: 'pickup', text }) as const
 
 /** Its store has accepted its parts, and its seller has brought all other open units. */
 export function isAllThere(placed: Placed): boolean {
@@ -115,4 +127,62 @@ export async function withTimePassed(
   await mailAbout(order, { [role]: pickupMail(stage) }, tables)
   // An overdue order keeps showing the time that its buyer was told.
   return inStage(order, stage, stage === 'overdue' ? endMs : nowMs)
+}
+
+export const notCollected = { by: 'seller', reason: '', isUncollected: true } as const
+
+type Ended = {
+  readonly lines: readonly Units[]
+  /** The part that its till is giving up. Without it, the units are with the seller. */
+  readonly partId?: number
+  readonly atMs: number
+}
+
+/**
+ * Ends the units of a pickup for which nobody came. They are cancelled and for sale again, unless
+ * they are perishable. Perishable units that were paid count as delivered: the seller keeps their
+ * money, their receipt stands, and the buyer can claim and appeal as for any others.
+ *
+ * So if a mug of 10.00 and a cake of 25.00 were paid and not collected, the buyer gets 10.00 back.
+ */
+export async function endUncollected(
+  before: SellerOrderRow,
+  { lines, partId, atMs }: Ended,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  if (lines.length === 0) return before
+  const spoiled = perishableAmong(before, lines)
+  let order = before
+  for (const [units, isRestocked] of [
+    [minus(lines, spoiled), true],
+    [spoiled, false],
+  ] as const) {
+    if (units.length === 0) continue
+    // A shipment would record a payment at the pickup that nobody has made.
+    const isDelivered = !isRestocked && !isUnpaid(order)
+    const placed = await withParts(order, tables)
+    const from = placed.parts.find(({ id }) => id === partId)
+    const fate = isRestocked ? 'restock' : 'write off'
+    await freeUnits(
+      placed,
+      { units, why: 'seller', fate, isDelivered, isSpoiled: !isRestocked, ...(from && { from }) },
+      tables,
+    )
+    order = isDelivered
+      ? await countAsDelivered(order, { lines: units, atMs }, tables)
+      : await noteCancellation(order, { ...notCollected, lines: units, isRestocked }, tables)
+  }
+  const buyer = { ...pickupMail('ended'), lines: unitsMessage(order, lines) }
+  await mailAbout(order, { buyer }, tables)
+  return order
+}
+
+async function countAsDelivered(
+  order: SellerOrderRow,
+  { lines, atMs }: Ended,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const left = { lines, carrier: '', trackingNumber: '', store: null, atMs }
+  await notePickupChanged(order, tables)
+  return await putOrder(withShipment(order, { ...left, isUncollected: true }), tables)
 }

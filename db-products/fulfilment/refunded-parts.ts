@@ -1,8 +1,6 @@
 /** What the refund of a sale does to the parts that were to deliver it. */
 import { unitsIn } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { Fate } from './units.ts'
-import { lowerOwed, writeOff } from './write-off.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import {
   listAtStore,
@@ -14,6 +12,7 @@ import {
   unassigned,
 } from '../stores/orders.ts'
 import { isOpen, shelves, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
+import { type Fate, lowerOwed, writeOff } from './units.ts'
 
 /** The open parts of a purchase. A refund reads and stores each once, for all its lines. */
 export class RefundedParts {

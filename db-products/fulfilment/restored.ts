@@ -5,8 +5,10 @@
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { addToItem, warehouseOf } from '../items/stock.ts'
 import { itemAt } from '../items/tables.ts'
+import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
 import { listAtStore, setAside, split, takeBack, unassigned } from '../stores/orders.ts'
 import { shelvesOf, storeAt, updateShelf } from '../stores/shelves.ts'
 import {
@@ -21,7 +23,24 @@ import {
   type StoreRow,
   stores,
 } from '../stores/tables.ts'
+import { putOrder } from './changes.ts'
 import { putDelivered } from './parts.ts'
+
+export const restoredOrdersSql =
+  "SELECT * FROM state.seller_orders WHERE state = 'open' ORDER BY id"
+
+/** For the rows of a backup. From now on, only its seller can cancel an order that is open. */
+export async function restoreOrders(tables: TableSession): Promise<void> {
+  const open = (await tables.select(restoredOrdersSql)).rows as SellerOrderRow[]
+  const isBehind = (await isGroupAt('0.3.0', tables)) || undefined
+  for (const order of open) {
+    const { sharing } = order
+    // The owner of a copy knows what has become of it.
+    if (sharing?.side === 'buying')
+      await putOrder({ ...order, sharing: { ...sharing, mustAsk: true, isBehind } }, tables)
+    else tables.put(sellerOrders, { ...order, is_restored: order.origin === null })
+  }
+}
 
 export const restoredSql = {
   stores: 'SELECT * FROM state.stores ORDER BY id',

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import { largeWeight } from '../../replication/replica/costly-writes.ts'
 import { orderCalls } from '../fulfilment/calls.ts'
-import { correctionCalls } from '../fulfilment/corrections.ts'
+import { cancelCalls } from '../fulfilment/cancel.ts'
 import { refundingCalls } from '../refunds/calls.ts'
 import { pictureCalls } from '../pictures/calls.ts'
 import { creationCalls } from '../editing/create.ts'
@@ -36,7 +36,7 @@ const calls = {
   ...creationCalls,
   ...pictureCalls,
   ...orderCalls,
-  ...correctionCalls,
+  ...cancelCalls,
   ...refundingCalls,
 }
 

@@ -89,6 +89,18 @@ export async function findDecidersOrder(
   return order ? succeed(order) : refuse('ORDER_NOT_FOUND', { message: `There is no order ${id}` })
 }
 
+export async function openOrder(
+  named: z.output<typeof ownOrder>,
+  tables: TableSession,
+): Promise<Outcome<SellerOrderRow>> {
+  const found = await findOrder(named, tables)
+  if (!found.ok || found.value.state === 'open') return found
+  return notOpen(found.value, `Order ${named.orderId} is already ${found.value.state}.`)
+}
+
+export const notOpen = ({ state }: SellerOrderRow, message: string): Outcome<never> =>
+  refuse('ORDER_NOT_OPEN', { message, details: { state } })
+
 export function isOwn(
   order: SellerOrderRow | undefined,
   { sellerId, buyerId }: OwnOrder,
@@ -160,4 +172,9 @@ export async function estimateOrder(
   const [order] = await findRows(source, sellerOrders, [{ id: orderId }])
   const { weight } = await estimateItems(order?.lines ?? [], source)
   return { weight: copies * (rowWeight + rowBytes(order)) + weight }
+}
+
+/** For `costlyFor`. Without lines, a command takes all that is open, so it cannot be repeated. */
+export function ifManyLines({ lines, sellerId, buyerId }: OwnOrder & { lines: WantedLines }) {
+  return field.areManyLines(lines) ? (sellerId ?? `buyer ${buyerId}`) : undefined
 }

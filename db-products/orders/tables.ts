@@ -88,7 +88,7 @@ export type CancelRequest = {
 export type DecidedCancellation = {
   readonly lines: readonly Units[]
   readonly by: Exclude<Canceller, 'buyer'>
-  /** The seller has ended a pickup. fulfilment/uncollected.ts then decides what is restocked. */
+  /** The seller has ended a pickup. fulfilment/pickups.ts then decides what is restocked. */
   readonly isUncollected?: true
   readonly reason: string
   readonly isRestocked: boolean

@@ -13,7 +13,7 @@ import * as field from '../fields.ts'
 import { fateConflict, takenFromStores } from '../fulfilment/ask-stores.ts'
 import { askOwner, cancelOrAsk } from '../fulfilment/cancel.ts'
 import { putOwing } from '../fulfilment/changes.ts'
-import { writeOffProblem } from '../fulfilment/write-off.ts'
+import { writeOffProblem } from '../fulfilment/units.ts'
 import type { DueRefund__Output } from '../gen/index.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost } from '../items/units.ts'
@@ -28,7 +28,6 @@ import {
 } from '../orders/access.ts'
 import { isUnpaid } from '../orders/at-pickup.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
-import { mayBeRefunded, openGuessOf, tooManyRefunds } from '../orders/money/due.ts'
 import {
   bouncedIn,
   debtFor,
@@ -38,8 +37,9 @@ import {
   postageLeft,
   totalOf,
 } from '../orders/money/amounts.ts'
+import { mayBeRefunded, openGuessOf, tooManyRefunds } from '../orders/money/due.ts'
 import { rulesOf } from '../orders/money/versions.ts'
-import { type SellerOrderRow } from '../orders/tables.ts'
+import type { SellerOrderRow } from '../orders/tables.ts'
 import { keptOf, openOf, type Placed, withParts } from '../orders/units.ts'
 import { force } from '../stores/access.ts'
 import { reasons } from '../stores/messages.ts'

@@ -3,18 +3,18 @@
  * command that makes the money due. So nobody can ship, cancel or refund the same units afterwards.
  */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { openUnits, orderLimits } from '../../common/orders/orders.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
 import type { RefundKind, UnitSource } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { takenFromStores, withoutDecided } from '../fulfilment/ask-stores.ts'
 import { putOwing } from '../fulfilment/changes.ts'
-import { type Fate, freeUnits } from '../fulfilment/units.ts'
-import { writeOffProblem } from '../fulfilment/write-off.ts'
+import { type Fate, freeUnits, putBack, putOwedBack, writeOffProblem } from '../fulfilment/units.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost, countOf, minus, plus } from '../items/units.ts'
 import { handedBack, isUnpaid } from '../orders/at-pickup.ts'
 import { mailChanges, mailRefundByOperator } from '../orders/mails.ts'
+import { type Debt, debtFor, debtOf, postageLeft } from '../orders/money/amounts.ts'
 import { answeringClaims, type Decider } from '../orders/money/claims.ts'
 import {
   isAllWithdrawn,
@@ -22,11 +22,9 @@ import {
   tooManyRefunds,
   type Wanted,
 } from '../orders/money/due.ts'
-import { type Debt, debtFor, debtOf, postageLeft } from '../orders/money/amounts.ts'
 import { type Rules, rulesOf } from '../orders/money/versions.ts'
-import { type LineAmount, type Remark, type SellerOrderRow } from '../orders/tables.ts'
+import type { LineAmount, Remark, SellerOrderRow } from '../orders/tables.ts'
 import { counting, keptOf, openOf, withCancellation, withParts } from '../orders/units.ts'
-import { restock, saleAt } from '../sales/restock.ts'
 import { reasons } from '../stores/messages.ts'
 import { refundInTrade } from './trades.ts'
 
@@ -191,35 +189,6 @@ export function withDebtDue(
     ...(isPaidElsewhere && { isPaidElsewhere }),
   }
   return withDue(order, labels, debt)
-}
-
-/** Shipped units are for sale again. */
-export async function putBack(
-  { lines }: SellerOrderRow,
-  units: readonly Units[],
-  tables: TableSession,
-): Promise<void> {
-  for (const line of lines) {
-    const counts = { units: countOf(line.serial, units), stillOpen: openUnits(line) }
-    if (line.sale !== null) await restock(line.sale, { ...counts, isReturn: true }, tables)
-  }
-}
-
-/**
- * The refund that has failed may have restocked its units. The sale does not say which of its units
- * are back, so these count as back if any are.
- */
-async function putOwedBack(
-  order: SellerOrderRow,
-  units: readonly Units[],
-  tables: TableSession,
-): Promise<void> {
-  for (const { serial, sale } of order.lines) {
-    const owed = countOf(serial, units)
-    if (sale === null || owed === 0) continue
-    const { returned } = await saleAt(sale, tables)
-    await putBack(order, [{ serial, quantity: owed - returned }], tables)
-  }
 }
 
 /** Keeps the words of whoever has decided, for the other two. */

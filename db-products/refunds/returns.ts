@@ -9,6 +9,7 @@ import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { putOrder, putOwing } from '../fulfilment/changes.ts'
+import { putBack } from '../fulfilment/units.ts'
 import { stateOfSeller } from '../items/hidden.ts'
 import {
   buyersOrder,
@@ -29,8 +30,8 @@ import { mailChanges } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { type Claim, stageOf, unclaimed } from '../orders/money/claims.ts'
 import { rulesOf } from '../orders/money/versions.ts'
-import { type Return, type SellerOrderRow } from '../orders/tables.ts'
-import { moneyProblem, putBack } from './decide.ts'
+import type { Return, SellerOrderRow } from '../orders/tables.ts'
+import { moneyProblem } from './decide.ts'
 
 const request = buyersOrder.extend({ lines: wantedLines, reason: field.text(orderLimits.reason) })
 

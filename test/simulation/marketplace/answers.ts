@@ -18,7 +18,6 @@ import { earliestReleasesSql, RELEASED_AT_ONCE } from '../../../db-products/ledg
 import { balances, creditNotes, releases } from '../../../db-products/ledger/tables.ts'
 import { versionsSql } from '../../../db-products/numbers.ts'
 import { itemsToMarkSql, MARKED_AT_ONCE } from '../../../db-products/items/marking.ts'
-import { restoredOrdersSql } from '../../../db-products/fulfilment/cancel.ts'
 import { ordersOfPurchaseSql } from '../../../db-products/orders/access.ts'
 import { REMINDED_AT_ONCE, waitingOrdersSql } from '../../../db-products/fulfilment/reminders.ts'
 import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/tables.ts'
@@ -27,7 +26,7 @@ import { salesOfPurchaseSql } from '../../../db-products/sales/restock.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
 import { plainPlacesSql } from '../../../db-products/shipping/places.ts'
 import { ordersSql } from '../../../db-products/stores/orders.ts'
-import { restoredSql } from '../../../db-products/fulfilment/restored.ts'
+import { restoredOrdersSql, restoredSql } from '../../../db-products/fulfilment/restored.ts'
 import {
   isOpen as isPartOpen,
   NO_TILL,
