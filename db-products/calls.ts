@@ -49,10 +49,11 @@ import { orderCalls as portalOrderCalls } from './portals/orders.ts'
 import { partCalls } from './portals/parts.ts'
 import { productCalls } from './portals/products.ts'
 import { revisionCalls } from './portals/revisions.ts'
-import { bounceCalls } from './refunds/bounces.ts'
-import { refundingCalls } from './refunds/calls.ts'
 import { countingCalls } from './refunds/count.ts'
+import { refundingCalls } from './refunds/decide.ts'
 import { disputeCalls } from './refunds/disputes.ts'
+import { failureCalls } from './refunds/failed.ts'
+import { saleRefundCalls } from './refunds/of-sales.ts'
 import { returnCalls } from './refunds/returns.ts'
 import { withdrawFromOrder } from './refunds/withdrawal.ts'
 import { reservationCalls } from './reservations/calls.ts'
@@ -98,9 +99,10 @@ export const productsCalls = {
   withdrawFromOrder,
   ...cancelCalls,
   ...refundingCalls,
+  ...saleRefundCalls,
   ...disputeCalls,
   ...countingCalls,
-  ...bounceCalls,
+  ...failureCalls,
   ...orderQueries,
   ...sharedOrderCalls,
   ...copyCalls,
@@ -146,7 +148,7 @@ export const productsCalls = {
   listSellerOrders: orderQueries.searchSellerOrders,
   writeOffOrder: cancelCalls.cancelOrder,
   refundLines: refundingCalls.refundOrder,
-  recordRepayment: refundingCalls.repeatRefunds,
+  recordRepayment: failureCalls.repeatRefunds,
   refundTradedUnits: tradedRefundCalls.refundTradedSale,
 } satisfies Routes
 

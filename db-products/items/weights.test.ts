@@ -3,7 +3,9 @@ import type { ReadSource } from '../../platform/postgres/tables/committed-rows.t
 import { largeWeight } from '../../replication/replica/costly-writes.ts'
 import { orderCalls } from '../fulfilment/calls.ts'
 import { cancelCalls } from '../fulfilment/cancel.ts'
-import { refundingCalls } from '../refunds/calls.ts'
+import { refundingCalls } from '../refunds/decide.ts'
+import { failureCalls } from '../refunds/failed.ts'
+import { saleRefundCalls } from '../refunds/of-sales.ts'
 import { pictureCalls } from '../pictures/calls.ts'
 import { creationCalls } from '../editing/create.ts'
 import { editCalls } from '../editing/edit.ts'
@@ -38,6 +40,8 @@ const calls = {
   ...orderCalls,
   ...cancelCalls,
   ...refundingCalls,
+  ...saleRefundCalls,
+  repeatRefunds: failureCalls.repeatRefunds,
 }
 
 async function weigh(name: string, command: object) {

@@ -2,19 +2,35 @@
  * Carries out a seller's or the operator's refund: it moves the units and answers returns in the
  * command that makes the money due. So nobody can ship, cancel or refund the same units afterwards.
  */
+import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { itemId } from '../../common/ids.ts'
+import { AMOUNT_MAX } from '../../common/money.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
-import type { RefundKind, UnitSource } from '../../common/orders/refunds.ts'
+import type { RefundKind } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { takenFromStores, withoutDecided } from '../fulfilment/ask-stores.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { fateConflict, takenFromStores, withoutDecided } from '../fulfilment/ask-stores.ts'
+import { askOwner, cancelOrAsk } from '../fulfilment/cancel.ts'
 import { putOwing } from '../fulfilment/changes.ts'
 import { type Fate, freeUnits, putBack, putOwedBack, writeOffProblem } from '../fulfilment/units.ts'
 import type { Units } from '../items/tables.ts'
-import { atMost, countOf, minus, plus } from '../items/units.ts'
+import { plus } from '../items/units.ts'
+import {
+  choose,
+  decidersOrder,
+  estimateOrder,
+  findDecidersOrder,
+  reason,
+  unlessByOperator,
+  wantedLines,
+} from '../orders/access.ts'
 import { handedBack, isUnpaid } from '../orders/at-pickup.ts'
 import { mailChanges, mailRefundByOperator } from '../orders/mails.ts'
-import { type Debt, debtFor, debtOf, postageLeft } from '../orders/money/amounts.ts'
+import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
+import { type Debt, noDebt, postageLeft } from '../orders/money/amounts.ts'
 import { answeringClaims, type Decider } from '../orders/money/claims.ts'
 import {
   isAllWithdrawn,
@@ -24,9 +40,153 @@ import {
 } from '../orders/money/due.ts'
 import { type Rules, rulesOf } from '../orders/money/versions.ts'
 import type { LineAmount, Remark, SellerOrderRow } from '../orders/tables.ts'
-import { counting, keptOf, openOf, withCancellation, withParts } from '../orders/units.ts'
+import {
+  counting,
+  keptOf,
+  openOf,
+  type Placed,
+  withCancellation,
+  withParts,
+} from '../orders/units.ts'
+import { force } from '../stores/access.ts'
 import { reasons } from '../stores/messages.ts'
 import { refundInTrade } from './trades.ts'
+
+const money = integer(0, AMOUNT_MAX)
+
+const lineAmounts = z
+  .array(z.object({ itemId: field.itemReference, amount: integer(1, AMOUNT_MAX) }))
+  .max(field.LINES_MAX)
+
+const ofOrder = decidersOrder
+  .extend({
+    shipped: wantedLines,
+    open: wantedLines,
+    postage: money,
+    amount: money,
+    amounts: unlessEmpty(lineAmounts),
+    restock: z.boolean(),
+    remark: reason,
+    force,
+  })
+  .refine(
+    (all) => all.amounts || all.shipped.length + all.open.length + all.postage + all.amount > 0,
+    { error: 'must name units, postage or an amount' },
+  )
+
+/** What the commands have in common with which a seller or the operator makes money due. */
+export const refunding = {
+  callers: ['sellers'],
+  callersWith: unlessByOperator,
+  route: 'order',
+  refusals: ['ORDER_NOT_FOUND', 'NOT_REFUNDABLE'],
+  // The whole order is stored, however little is refunded.
+  costlyFor: ({ sellerId }: z.output<typeof decidersOrder>): number => sellerId ?? 0,
+  weigh: estimateOrder,
+} as const
+
+export const refundingCalls = {
+  refundOrder: command('refundOrder', {
+    ...refunding,
+    shape: ofOrder,
+    apply: refundOrder,
+    reply: orderReply,
+  }),
+}
+
+const no = (message: string): Outcome<never> => refuse('NOT_REFUNDABLE', { message })
+
+/** The feed shows a reason for ever, so it has nobody's own words. */
+export const reasonOf = {
+  seller: 'The seller has refunded this.',
+  operator: 'The marketplace has refunded this.',
+}
+
+async function refundOrder(
+  {
+    restock,
+    remark: text,
+    postage,
+    amount,
+    amounts: onItems = [],
+    force: isForced,
+    ...named
+  }: z.output<typeof ofOrder>,
+  tables: TableSession,
+  atMs: number,
+): Promise<Outcome<OrderView>> {
+  const found = await refundable(named, tables)
+  if (!found.ok) return found
+  const order = found.value
+  const among = (wanted: typeof named.open, units: readonly Units[], verb: string) =>
+    wanted.length === 0 ? [] : choose(order, wanted, { units, verb })
+  const shipped = among(named.shipped, keptOf(order), 'refunded as shipped')
+  const open = among(named.open, openOf(order), 'cancelled')
+  if (typeof shipped === 'string') return no(shipped)
+  if (typeof open === 'string') return no(open)
+  const items = order.lines.map(({ category, serial }) => itemId(category, serial))
+  const stranger = onItems
+    .map((one) => itemId(one.itemId.category, one.itemId.serial))
+    .find((id) => !items.includes(id))
+  if (stranger !== undefined) return no(`Order ${order.id} has no item ${stranger}.`)
+  const amounts = onItems.map((one) => ({ serial: one.itemId.serial, amount: one.amount }))
+  const by = named.sellerId === undefined ? 'operator' : 'seller'
+  const remarked = withRemark(order, { by, text, atMs })
+  const { sharing } = order
+  const isOnlyOpen = shipped.length + amounts.length + postage + amount === 0
+  if (sharing?.side === 'buying' && open.length > 0) {
+    if (!isOnlyOpen) {
+      return no(`${sharing.partner} must agree about open units. Refund the rest separately.`)
+    }
+    const asked = await askOwner({ ...remarked, sharing }, { lines: open, reason: '' }, tables)
+    return await viewOf(asked, tables)
+  }
+  if (isOnlyOpen && !isForced) {
+    const placed = await withParts(remarked, tables)
+    const isAtStore = (await takenFromStores(placed, open, tables)).length > 0
+    if (isAtStore) return await cancelAtStores(placed, { open, by, restock }, tables)
+  }
+  const fate = restock ? 'restock' : 'write off'
+  const plan = { by, shipped, open, fate, postage, amount, amounts, debt: noDebt } as const
+  const whole = { ...plan, reason: reasonOf[by], force: isForced }
+  const decided = await decideRefund(remarked, whole, tables)
+  return decided.ok ? await viewOf(decided.value, tables) : decided
+}
+
+export async function refundable(
+  named: z.output<typeof decidersOrder>,
+  tables: TableSession,
+): Promise<Outcome<SellerOrderRow>> {
+  const found = await findDecidersOrder(named, tables)
+  const { origin, sharing } = found.ok ? found.value : {}
+  if (!origin || sharing) return found
+  return no(`${origin.partner} tells nothing about this order. Refund its purchase instead.`)
+}
+
+/** Keeps the words of whoever has decided, for the other two. */
+function withRemark(order: SellerOrderRow, remark: Remark): SellerOrderRow {
+  if (remark.text === '') return order
+  return { ...order, remarks: [...(order.remarks ?? []), remark].slice(-orderLimits.remarks) }
+}
+
+/** A refund of nothing but open units is a cancellation, and so can wait for tills. */
+async function cancelAtStores(
+  placed: Placed,
+  { open, by, restock }: Pick<RefundPlan, 'open' | 'by'> & { readonly restock: boolean },
+  tables: TableSession,
+): Promise<Outcome<OrderView>> {
+  const problem =
+    tooManyRefunds(placed.order)?.message ??
+    (await fateConflict(placed, { lines: open, isRestocked: restock }, tables)) ??
+    (restock ? undefined : await writeOffProblem(placed, open, tables))
+  if (problem !== undefined) return no(problem)
+  const said =
+    by === 'seller'
+      ? { by, reason: '' }
+      : ({ by: 'marketplace', reason: reasons.refunded } as const)
+  const order = await cancelOrAsk(placed, { ...said, lines: open, isRestocked: restock }, tables)
+  return await viewOf(order, tables)
+}
 
 export type RefundPlan = Pick<RefundLabels, 'id' | 'reason' | 'sellerId'> & {
   readonly by: Decider
@@ -41,41 +201,6 @@ export type RefundPlan = Pick<RefundLabels, 'id' | 'reason' | 'sellerId'> & {
   readonly debt: Debt
   /** Also open units that a store has accepted, and may have handed over. */
   readonly force?: true | undefined
-}
-
-const no = (message: string): Outcome<never> => refuse('NOT_REFUNDABLE', { message })
-
-/**
- * Shares out units that are named only by their item (J13): first those of a refund that has failed,
- * then shipped ones, then open ones. Returns a sentence if the order lacks them.
- */
-export function placeUnits(
-  order: SellerOrderRow,
-  lines: readonly Units[],
-  from: UnitSource | undefined,
-): Pick<RefundPlan, 'shipped' | 'open' | 'debt'> | string {
-  const debt = debtFor(order, lines, false)
-  const [kept, left] = [from === 'open' ? [] : keptOf(order), minus(lines, debt.lines)]
-  const shipped = atMost(left, kept)
-  const open = minus(left, shipped)
-  const [lacking] = minus(open, from === 'shipped' ? [] : openOf(order))
-  if (lacking === undefined) return { shipped, open, debt }
-  const most = countOf(lacking.serial, lines) - lacking.quantity
-  const units = `${from ? `${from} ` : ''}units of this sale`
-  if (most > 0) return `Only ${most} of the ${units} can be refunded`
-  return from ? `There are no ${units} to refund` : `All ${units} are refunded already`
-}
-
-/** Old log entries that do not say which units they mean restock those in stores anyway. */
-export async function fateOf(
-  restock: boolean,
-  from: UnitSource | undefined,
-  tables: TableSession,
-): Promise<Fate> {
-  if (restock) return 'restock'
-  // Before 0.6.0, units that lie in stores go back on sale although they are missing.
-  const isOld = from === undefined && !(await isGroupAt('0.6.0', tables))
-  return isOld ? 'restock in stores' : 'write off'
 }
 
 /** Returns the new row. NOT_REFUNDABLE. */
@@ -115,24 +240,6 @@ export async function decideRefund(
   return succeed(await putOwing(decided, tables))
 }
 
-/** For an order that counts the units of this refund as cancelled or returned already. */
-export function moneyProblem(
-  order: SellerOrderRow,
-  wanted: Wanted,
-  rules: Rules,
-): string | undefined {
-  const { postage, amount, amounts } = wanted
-  const partner = order.origin?.partner ?? order.sharing?.partner
-  if (postage > postageLeft(order)) return `Order ${order.id} has less postage left than that.`
-  const hasAmount = amount > 0 || amounts.some((one) => one.amount > 0)
-  if (hasAmount && isUnpaid(order))
-    return `Order ${order.id} is not paid yet. Cancel units instead.`
-  if (partner !== undefined && (hasAmount || (postage > 0 && postage < order.postage))) {
-    return `Order ${order.id} is shared with ${partner}. Only its units and its whole postage can be refunded.`
-  }
-  return rules.amountProblem(order, wanted)
-}
-
 function withUnitsMoved(
   order: SellerOrderRow,
   { shipped, open, by, postage, amount, amounts = [] }: RefundPlan,
@@ -152,10 +259,22 @@ function withUnitsMoved(
   return { order: withCancellation(returned, { ...said, lines: open }), wanted }
 }
 
-function kindOf({ shipped, open, debt }: RefundPlan): RefundKind {
-  if (debt.lines.length > 0 || (shipped.length > 0 && open.length > 0)) return 'units'
-  if (shipped.length > 0) return 'return'
-  return open.length > 0 ? 'cancellation' : 'amount'
+/** For an order that counts the units of this refund as cancelled or returned already. */
+export function moneyProblem(
+  order: SellerOrderRow,
+  wanted: Wanted,
+  rules: Rules,
+): string | undefined {
+  const { postage, amount, amounts } = wanted
+  const partner = order.origin?.partner ?? order.sharing?.partner
+  if (postage > postageLeft(order)) return `Order ${order.id} has less postage left than that.`
+  const hasAmount = amount > 0 || amounts.some((one) => one.amount > 0)
+  if (hasAmount && isUnpaid(order))
+    return `Order ${order.id} is not paid yet. Cancel units instead.`
+  if (partner !== undefined && (hasAmount || (postage > 0 && postage < order.postage))) {
+    return `Order ${order.id} is shared with ${partner}. Only its units and its whole postage can be refunded.`
+  }
+  return rules.amountProblem(order, wanted)
 }
 
 function withRefunds(
@@ -173,26 +292,8 @@ function withRefunds(
   return withRefund(asked, { ...following, lines: [] })
 }
 
-/** Tries again what has failed. */
-export function withDebtDue(
-  order: SellerOrderRow,
-  { withDue }: Rules,
-  isPaidElsewhere = false,
-): SellerOrderRow {
-  const debt = debtOf(order)
-  const labels: RefundLabels = {
-    kind: debt.lines.length > 0 ? 'units' : 'amount',
-    isRestocked: false,
-    reason: order.at_pickup
-      ? 'The seller has handed this back.'
-      : 'An earlier refund of this has failed.',
-    ...(isPaidElsewhere && { isPaidElsewhere }),
-  }
-  return withDue(order, labels, debt)
-}
-
-/** Keeps the words of whoever has decided, for the other two. */
-export function withRemark(order: SellerOrderRow, remark: Remark): SellerOrderRow {
-  if (remark.text === '') return order
-  return { ...order, remarks: [...(order.remarks ?? []), remark].slice(-orderLimits.remarks) }
+function kindOf({ shipped, open, debt }: RefundPlan): RefundKind {
+  if (debt.lines.length > 0 || (shipped.length > 0 && open.length > 0)) return 'units'
+  if (shipped.length > 0) return 'return'
+  return open.length > 0 ? 'cancellation' : 'amount'
 }

@@ -21,13 +21,13 @@ import { putOwing } from '../fulfilment/changes.ts'
 import { findDecidersOrder } from '../orders/access.ts'
 import { mailAbout } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
+import { debtIn, leftOf, takenByBank, totalOf } from '../orders/money/amounts.ts'
 import { chargeForSeller, holdsFor, settling } from '../orders/money/bank.ts'
 import { openGuessOf } from '../orders/money/due.ts'
-import { debtIn, leftOf, takenByBank, totalOf } from '../orders/money/amounts.ts'
 import { rulesOf } from '../orders/money/versions.ts'
-import { type SellerOrderRow } from '../orders/tables.ts'
+import type { SellerOrderRow } from '../orders/tables.ts'
 import { serialNumber } from '../stores/access.ts'
-import { withDebtDue } from './decide.ts'
+import { withDebtDue } from './failed.ts'
 
 /** orders/money/bank.ts explains the fields. */
 const seen = z.object({

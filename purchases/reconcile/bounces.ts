@@ -1,4 +1,4 @@
-/** Tells an order that its refund has come back to Stripe (db-products/refunds/bounces.ts). */
+/** Tells an order that its refund has come back to Stripe (db-products/refunds/failed.ts). */
 import type { Deadline } from '../../common/deadline.ts'
 import { parseItemId } from '../../common/ids.ts'
 import { decidedBy } from '../../common/orders/decided-by.ts'

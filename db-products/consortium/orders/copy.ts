@@ -23,7 +23,7 @@ import {
   type SellerOrderRow,
   type Shipment,
 } from '../../orders/tables.ts'
-import { followingRefunds } from '../../refunds/recovery/units.ts'
+import { followingRefunds } from '../../refunds/recovery/order.ts'
 import { type OwnersWord, takeOwnersWord } from '../../refunds/trades.ts'
 import { buyingKey, ofTrade, putTrade, tradeAt } from '../../trades/trades.ts'
 import { idAtOwner, unitsNamed } from './messages.ts'

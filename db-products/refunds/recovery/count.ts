@@ -4,36 +4,37 @@
  * refund is counted here, so what this writes then must not change.
  */
 import { type Outcome, refuse, succeed } from '../../../common/errors.ts'
+import { unitsIn } from '../../../common/money.ts'
 import { decidedBy } from '../../../common/orders/decided-by.ts'
-import {
-  isLateWinId,
-  noRebate,
-  orderRefundId,
-  parseOrderRefundId,
-} from '../../../common/orders/refunds.ts'
+import { isLateWinId, parseOrderRefundId } from '../../../common/orders/refunds.ts'
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
 import { putOwing } from '../../fulfilment/changes.ts'
-import type { Fate } from '../../fulfilment/units.ts'
+import { type Fate, lowerOwed, writeOff } from '../../fulfilment/units.ts'
 import { settleOwed } from '../../items/stock.ts'
-import { itemAt, items, type Units } from '../../items/tables.ts'
-import { atMost, countOf, minus, plus } from '../../items/units.ts'
+import { itemAt, items } from '../../items/tables.ts'
+import { countOf, minus } from '../../items/units.ts'
 import { showIfEarlier } from '../../ledger/orders.ts'
-import { mailChanges } from '../../orders/mails.ts'
-import { debtOf, grantedOf, isEmpty, owedOf } from '../../orders/money/amounts.ts'
-import { type Repaid, without, withRebate } from '../../orders/money/due.ts'
-import { type Rules, rulesOf } from '../../orders/money/versions.ts'
 import { ordersOfPurchase } from '../../orders/access.ts'
-import { type SellerOrderRow } from '../../orders/tables.ts'
-import { counting, openOf, senderOfOrder } from '../../orders/units.ts'
+import { mailChanges } from '../../orders/mails.ts'
+import type { Repaid } from '../../orders/money/due.ts'
+import { rulesOf } from '../../orders/money/versions.ts'
+import { openOf, senderOfOrder } from '../../orders/units.ts'
 import { countInSale, restock, salesOfPurchase } from '../../sales/restock.ts'
 import { refunds, type SaleRow } from '../../sales/tables.ts'
-import { RefundedParts } from '../../fulfilment/refunded-parts.ts'
-import { fateOf } from '../decide.ts'
+import {
+  listAtStore,
+  ordersSql,
+  putBackOnSale,
+  selectOrders,
+  setAside,
+  split,
+  unassigned,
+} from '../../stores/orders.ts'
+import { isOpen, shelves, type StoreOrderRow, storeOrders } from '../../stores/tables.ts'
+import { fateOf } from '../of-sales.ts'
 import { catchUpTrade, countInTrades } from '../trades.ts'
-import { rebateByLine, withLostRebate } from './amounts.ts'
-import { isStillSetOff, withLostSetOff, withoutReversed } from './disputes.ts'
-import { catchingUp, following, followingRefunds } from './units.ts'
+import { type Counted, countedIn, isStillSetOff } from './order.ts'
 
 type Unexpected = Repaid & { readonly restock: boolean; readonly tellsPartners?: true | undefined }
 
@@ -70,9 +71,6 @@ async function awaitsLateWin(repaid: Repaid, tables: TableSession): Promise<bool
   return order?.disputes?.some(({ setOff }) => setOff > 0) ?? false
 }
 
-/** `moved`: the units that the order had cancelled or taken back for this refund already. */
-type Counted = { readonly order: SellerOrderRow; readonly moved: readonly Units[] }
-
 /** `sold`: the sales of its purchase, which have these units. */
 export async function countUnits(
   repaid: Repaid,
@@ -94,34 +92,6 @@ export async function countUnits(
   }
   parts.store()
   return orders
-}
-
-/** `open`: the units of the sale that its order has yet to ship. Undefined without an order. */
-type Refunded = {
-  readonly units: number
-  readonly open: number | undefined
-  readonly fate: Fate
-  readonly parts: RefundedParts
-}
-
-async function moveUnits(
-  sale: SaleRow,
-  { units, open, fate, parts }: Refunded,
-  tables: TableSession,
-): Promise<void> {
-  const { stores } = await itemAt(sale.serial, tables)
-  const owed = open ?? sale.quantity - sale.refunded
-  const { backOnSale = 0, stillOpen = 0 } = stores ? await parts.drop(sale, owed, fate) : {}
-  await settleOwed([{ serial: sale.serial, quantity: backOnSale }], tables)
-  const counts = { units: units - backOnSale, stillOpen: open ?? stillOpen }
-  if (fate === 'restock') await restock(sale.sale_serial, counts, tables)
-}
-
-/** What the group's data version knows. */
-type Knowledge = {
-  readonly rules: Rules
-  readonly hasDecisions: boolean
-  readonly isByLine: boolean
 }
 
 /** Counts a refund in the orders of its purchase. Returns them all, as they are then. */
@@ -150,57 +120,90 @@ async function countInOrders(repaid: Repaid, tables: TableSession): Promise<Coun
   return counted
 }
 
-/** Old log entries do not name the postage of a refund. Owed postage is in the order's last one. */
-function owesPostageIn(order: SellerOrderRow, refundId: string): boolean {
-  return order.postage_state === 'owed' && refundId === orderRefundId(order.id, order.refund_count)
+/** `open`: the units of the sale that its order has yet to ship. Undefined without an order. */
+type Refunded = {
+  readonly units: number
+  readonly open: number | undefined
+  readonly fate: Fate
+  readonly parts: RefundedParts
 }
 
-function countedIn(
-  order: SellerOrderRow,
-  repaid: Repaid & { readonly isItsOwn: boolean; readonly isSetOff: boolean },
-  knowledge: Knowledge,
-): Counted {
-  const { refundId, decision } = repaid
-  const due = knowledge.hasDecisions ? order.refunds.find(({ id }) => id === refundId) : undefined
-  const lines = atMost(repaid.lines, order.lines)
-  const own = repaid.isItsOwn ? decision : undefined
-  const told = (own ?? due)?.rebate ?? noRebate
-  const amounts = own?.amounts
-  const rebate = knowledge.isByLine ? rebateByLine(order, { lines, told, amounts, due }) : told
-  const hasPostage =
-    repaid.postageOf.includes(senderOfOrder(order)) ||
-    (due ? due.withPostage : !decision && owesPostageIn(order, refundId))
-  if (lines.length === 0 && !hasPostage && isEmpty({ ...rebate, postage: 0 })) {
-    return { order, moved: [] }
-  }
-
-  const made = parseOrderRefundId(refundId)
-  const moved = atMost(lines, made ? owedOf(order) : plus(debtOf(order).lines, due?.lines ?? []))
-  // After a restore, the order may not know its own refund. It must not use that id again.
-  const refund_count = Math.max(order.refund_count, made?.orderId === order.id ? made.number : 0)
-  const withPostage = hasPostage && rebate.postage === 0
-  const noted =
-    own && repaid.isSetOff && !due
-      ? withLostSetOff(order, { lines, withPostage, rebate }, own)
-      : withoutReversed(order, own)
-  const known = due ? without(refundId, order) : withLostRebate(noted, rebate, decision?.kind)
-  const paid = counting(withRebate(known, 'refunded', rebate), 'refunded', lines)
-  const postage_state = postageStateOf(paid, withPostage)
-  const counted = { ...paid, postage_state, refund_count }
-
-  const rest = minus(lines, moved)
-  if (order.origin) return { order: followingRefunds(counted), moved }
-  if (!made && decision?.kind !== 'cancellation') {
-    const { rules, hasDecisions: answersClaims } = knowledge
-    return { order: following(counted, rest, { rules, answersClaims }), moved }
-  }
-  const isReturn = decision ? decision.kind === 'return' : repaid.isReturn === true
-  return { order: catchingUp(counted, rest, isReturn), moved }
+async function moveUnits(
+  sale: SaleRow,
+  { units, open, fate, parts }: Refunded,
+  tables: TableSession,
+): Promise<void> {
+  const { stores } = await itemAt(sale.serial, tables)
+  const owed = open ?? sale.quantity - sale.refunded
+  const { backOnSale = 0, stillOpen = 0 } = stores ? await parts.drop(sale, owed, fate) : {}
+  await settleOwed([{ serial: sale.serial, quantity: backOnSale }], tables)
+  const counts = { units: units - backOnSale, stillOpen: open ?? stillOpen }
+  if (fate === 'restock') await restock(sale.sale_serial, counts, tables)
 }
 
-function postageStateOf(order: SellerOrderRow, isWhole: boolean): SellerOrderRow['postage_state'] {
-  const isAll = (part = 0): boolean => part > 0 && part >= order.postage
-  if (isWhole || isAll(order.rebates?.refunded.postage)) return 'refunded'
-  const isOwed = order.postage_state === 'paid' && isAll(grantedOf(order).postage)
-  return isOwed ? 'owed' : order.postage_state
+/**
+ * What the refund of a sale does to the open parts that were to deliver its purchase. It reads and
+ * stores each part once, for all lines of the refund.
+ */
+class RefundedParts {
+  readonly #tables: TableSession
+  /** The newest first. Undefined until a line needs them. */
+  #open: readonly StoreOrderRow[] | undefined
+  readonly #changed = new Map<number, StoreOrderRow>()
+
+  constructor(tables: TableSession) {
+    this.#tables = tables
+  }
+
+  /**
+   * Shrinks a sale's parts to at most `owed` units. Those that leave meet their `fate`, unless the
+   * warehouse had them: it may have sent them already.
+   */
+  async drop({ purchase_id, serial }: SaleRow, owed: number, fate: Fate): Promise<Dropped> {
+    this.#open ??= await selectOrders(ordersSql.ofPurchase, purchase_id, this.#tables)
+    const open = this.#open.map((part) => this.#changed.get(part.id) ?? part).filter(isOpen)
+    const { changed, ...dropped } = await dropFrom(open, { serial, owed, fate }, this.#tables)
+    for (const part of changed) this.#changed.set(part.id, part)
+    return dropped
+  }
+
+  /** Call it after the last line. */
+  store(): void {
+    for (const part of this.#changed.values()) this.#tables.put(storeOrders, part)
+  }
+}
+
+type Dropped = { readonly backOnSale: number; readonly stillOpen: number }
+
+async function dropFrom(
+  orders: readonly StoreOrderRow[],
+  { serial, owed, fate }: { readonly serial: number; readonly owed: number; readonly fate: Fate },
+  tables: TableSession,
+): Promise<Dropped & { readonly changed: readonly StoreOrderRow[] }> {
+  const keys = orders.flatMap(({ store_id }) => (store_id === null ? [] : { store_id, serial }))
+  await tables.prefetch(shelves, keys)
+  const changed: StoreOrderRow[] = []
+  const open = unitsIn(
+    orders.flatMap(({ lines }) => lines.filter((line) => line.serial === serial)),
+  )
+  const stillOpen = Math.min(open, owed)
+  let [left, backOnSale] = [open - stillOpen, 0]
+  // A till may have handed over what it has accepted. Rows without an order keep the older rule.
+  const isLast = ({ state, order_id }: StoreOrderRow) => state === 'accepted' && order_id !== null
+  for (const order of orders.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)))) {
+    const [dropped, kept] = split(order.lines, new Map([[serial, left]]))
+    if (dropped.length === 0) continue
+    left -= unitsIn(dropped)
+    if (order.store_id !== null) await setAside(order.store_id, dropped, -1, tables)
+    await listAtStore({ ...order, lines: kept }, tables)
+    if (order.state !== 'warehouse' && fate === 'write off') {
+      await lowerOwed(await writeOff({ ...order, lines: dropped }, tables), tables)
+    } else if (order.state !== 'warehouse') {
+      await putBackOnSale(dropped, tables)
+      backOnSale += unitsIn(dropped)
+    }
+    const cancelled = { ...order, ...unassigned, state: 'cancelled', setback: 'refunded' } as const
+    changed.push(kept.length === 0 ? cancelled : { ...order, lines: kept })
+  }
+  return { backOnSale, stillOpen, changed }
 }
