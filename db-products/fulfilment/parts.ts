@@ -45,15 +45,8 @@ export async function placeParts(
   groupTimeMs: number,
 ): Promise<void> {
   const bySeller = new Map<number, Pick<StoreOrderRow, 'purchase_id' | 'lines'>>()
-  for (const {
-    sale_serial: sale,
-    purchase_id,
-    seller_id,
-    serial,
-    category,
-    name,
-    quantity,
-  } of sold) {
+  for (const one of sold) {
+    const { sale_serial: sale, purchase_id, seller_id, serial, category, name, quantity } = one
     if (!(await tables.get(items, { serial }))?.stores) continue
     const line = { sale, serial, category, name, quantity }
     bySeller.set(seller_id, {

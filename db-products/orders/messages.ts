@@ -3,6 +3,7 @@ import { type Outcome, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { isTestMoney } from '../../common/ledger/modes.ts'
 import { sumOf } from '../../common/ledger/shares.ts'
+import { keptUntilMs } from '../../common/orders/pickups.ts'
 import type { Rebate } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
@@ -19,8 +20,8 @@ import type { Units } from '../items/tables.ts'
 import { plus, unitsBy } from '../items/units.ts'
 import { storeAt } from '../stores/shelves.ts'
 import type { StoreOrderRow } from '../stores/tables.ts'
-import { laterTexts } from './later-words.ts'
 import { amountAtPickup, asPaid, isUnpaid } from './at-pickup.ts'
+import { laterTexts } from './later-words.ts'
 import {
   bouncedIn,
   byLine,
@@ -32,6 +33,7 @@ import {
   sumOfAmounts,
   totalOf,
 } from './money/amounts.ts'
+import { isOdd } from './money/bank.ts'
 import {
   isOpen,
   mayAppeal,
@@ -42,9 +44,8 @@ import {
   worthOfClaim,
 } from './money/claims.ts'
 import { withEarlierSpread } from './money/older/earlier-amounts.ts'
-import { isOdd } from './money/bank.ts'
-import { waitMessage } from './pickup-wait.ts'
-import { type Return, type SellerOrderRow } from './tables.ts'
+import { waitOf } from './pickup-wait.ts'
+import type { Return, SellerOrderRow } from './tables.ts'
 import { senderOfOrder, unitsMessage, withParts } from './units.ts'
 
 const shownColumns = [
@@ -73,21 +74,19 @@ export type ShownPart = Pick<StoreOrderRow, 'id' | 'state' | 'store_id'> & {
   readonly store_name: string | null
 }
 
-/** The results of old log entries lack these. */
+/** Results have these since 0.4.0. */
 const laterColumns = ['postage_rate', 'rebates', 'remarks', 'disputes', 'ready_at_ms'] as const
+
+/** A result has these only if they are set. */
+type RareColumn = 'mode' | 'at_pickup' | 'withdrawals' | 'later_words' | 'pickup_wait'
 
 /** The totals of an order's refunds that have failed, and of those that are under way. */
 type Owed = { readonly owed: number; readonly refunding: number }
 
+/** The result of a command. It is stored for repeats, so replicas must agree on each of its keys. */
 export type OrderView = Pick<SellerOrderRow, (typeof shownColumns)[number]> &
-  Partial<
-    Pick<SellerOrderRow, (typeof laterColumns)[number] | 'repayments' | 'mode' | 'at_pickup'> & Owed
-  > & {
-    readonly parts: readonly ShownPart[]
-    readonly withdrawals?: SellerOrderRow['withdrawals']
-    readonly later_words?: SellerOrderRow['later_words']
-    readonly pickup_wait?: SellerOrderRow['pickup_wait']
-  }
+  Partial<Pick<SellerOrderRow, (typeof laterColumns)[number] | 'repayments' | RareColumn>> &
+  Partial<Owed> & { readonly parts: readonly ShownPart[] }
 
 export function withOwed<Order extends SellerOrderRow>(order: Order): Order & Owed {
   const paying = order.refunds.filter(({ kind }) => kind !== 'unpaid')
@@ -108,25 +107,20 @@ export async function viewOf(
     const store_name = store_id === null ? null : (await storeAt(store_id, tables)).name
     if (state !== 'warehouse') parts.push({ id, state, store_id, lines, store_name })
   }
-  const { mode, at_pickup } = order
-  const set = { ...(mode && { mode }), ...(at_pickup && { at_pickup }) }
-  const view = { ...columnsOf(order, shownColumns), parts, ...set }
+  const ifSet = (...names: RareColumn[]): Partial<Pick<SellerOrderRow, RareColumn>> =>
+    Object.fromEntries(names.flatMap((name) => (order[name] ? [[name, order[name]]] : [])))
+  const view = { ...columnsOf(order, shownColumns), parts, ...ifSet('mode', 'at_pickup') }
   if (!(await isGroupAt('0.4.0', tables))) return succeed(view)
   const owing = withOwed(order)
   const decided = { ...view, ...columnsOf(owing, [...laterColumns, 'owed']) }
   if (!(await isGroupAt('0.5.0', tables))) return succeed(decided)
-  const withdrawals = order.withdrawals && { withdrawals: order.withdrawals }
-  const words = order.later_words && { later_words: order.later_words }
-  const wait = order.pickup_wait && { pickup_wait: order.pickup_wait }
   // Before 0.6.0, a result does not mark the claim that asks for the postage.
   const isClaimed = await isGroupAt('0.6.0', tables)
   return succeed({
     ...decided,
     ...(isClaimed && { returns: withPostageClaimed(order).returns }),
     ...columnsOf(owing, ['repayments', 'refunding']),
-    ...withdrawals,
-    ...words,
-    ...wait,
+    ...ifSet('withdrawals', 'later_words', 'pickup_wait'),
   })
 }
 
@@ -141,6 +135,7 @@ export function orderReply(
 export function orderMessage(view: OrderView, currency: string): Order__Output {
   const order = withEarlierSpread(view)
   const [left, leftOfShipped] = [byLine(leftOfLines(order)), leftOfKept(order)]
+  const wait = waitOf(order)
   const named = (units: readonly Units[]): OrderUnits__Output[] => unitsMessage(order, units)
   return {
     id: order.id,
@@ -198,7 +193,9 @@ export function orderMessage(view: OrderView, currency: string): Order__Output {
     }),
     isHeldForPartner: order.sharing?.side === 'selling' && isOdd(order.sharing.holds),
     readyAtMs: order.ready_at_ms ?? 0,
-    ...waitMessage(order),
+    ...(wait && {
+      pickupWait: { stage: wait.stage, untilMs: keptUntilMs(wait.stage, wait.sinceMs) },
+    }),
     sender: senderOfOrder(order),
     ...(order.later_words && { laterWords: { texts: laterTexts(order) } }),
     ...(isTestMoney(order.mode) && { isTest: true }),

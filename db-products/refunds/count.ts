@@ -12,7 +12,7 @@ import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { countInSales, putOrder, putOwing } from '../fulfilment/changes.ts'
-import { readOrder } from '../orders/access.ts'
+import { readOrder, wantedLines } from '../orders/access.ts'
 import { mailFailure } from '../orders/mails.ts'
 import { debtIn, totalOf } from '../orders/money/amounts.ts'
 import { without, withRepaid, withRepayment } from '../orders/money/due.ts'
@@ -27,12 +27,7 @@ import { countUnexpected } from './recovery/count.ts'
 const refund = z.object({
   refundId: field.purchaseId,
   purchaseId: field.purchaseId,
-  lines: z
-    .array(z.object({ itemId: field.itemReference, quantity: field.lineQuantity }))
-    .max(field.LINES_MAX)
-    .refine((lines) => new Set(lines.map(({ itemId }) => itemId.serial)).size === lines.length, {
-      error: 'must name each item once',
-    }),
+  lines: wantedLines,
   restock: z.boolean(),
   postageOf: unlessEmpty(z.array(sender).max(field.LINES_MAX)),
   isReturn: unlessEmpty(z.boolean()),

@@ -25,6 +25,7 @@ import {
   findDecidersOrder,
   reason,
   unlessByOperator,
+  type WantedLines,
   wantedLines,
 } from '../orders/access.ts'
 import { handedBack, isUnpaid } from '../orders/at-pickup.ts'
@@ -102,54 +103,42 @@ export const reasonOf = {
   operator: 'The marketplace has refunded this.',
 }
 
+/** What the order says about the open units that a refund cancels. */
+const cancelledBy = {
+  seller: { by: 'seller', reason: '' },
+  operator: { by: 'marketplace', reason: reasons.refunded },
+} as const
+
 async function refundOrder(
-  {
-    restock,
-    remark: text,
-    postage,
-    amount,
-    amounts: onItems = [],
-    force: isForced,
-    ...named
-  }: z.output<typeof ofOrder>,
+  request: z.output<typeof ofOrder>,
   tables: TableSession,
   atMs: number,
 ): Promise<Outcome<OrderView>> {
-  const found = await refundable(named, tables)
+  const found = await refundable(request, tables)
   if (!found.ok) return found
-  const order = found.value
-  const among = (wanted: typeof named.open, units: readonly Units[], verb: string) =>
-    wanted.length === 0 ? [] : choose(order, wanted, { units, verb })
-  const shipped = among(named.shipped, keptOf(order), 'refunded as shipped')
-  const open = among(named.open, openOf(order), 'cancelled')
-  if (typeof shipped === 'string') return no(shipped)
-  if (typeof open === 'string') return no(open)
-  const items = order.lines.map(({ category, serial }) => itemId(category, serial))
-  const stranger = onItems
-    .map((one) => itemId(one.itemId.category, one.itemId.serial))
-    .find((id) => !items.includes(id))
-  if (stranger !== undefined) return no(`Order ${order.id} has no item ${stranger}.`)
-  const amounts = onItems.map((one) => ({ serial: one.itemId.serial, amount: one.amount }))
-  const by = named.sellerId === undefined ? 'operator' : 'seller'
-  const remarked = withRemark(order, { by, text, atMs })
-  const { sharing } = order
+  const plan = planOf(found.value, request)
+  if (typeof plan === 'string') return no(plan)
+  const { by, shipped, open, postage, amount, amounts = [] } = plan
+  const order = withRemark(found.value, { by, text: request.remark, atMs })
   const isOnlyOpen = shipped.length + amounts.length + postage + amount === 0
+
+  // Open units may have left without this group knowing: at the partner that owns the order, or at
+  // a store's till. Then the refund is a request to cancel, and the money follows the answer.
+  const { sharing } = order
   if (sharing?.side === 'buying' && open.length > 0) {
     if (!isOnlyOpen) {
       return no(`${sharing.partner} must agree about open units. Refund the rest separately.`)
     }
-    const asked = await askOwner({ ...remarked, sharing }, { lines: open, reason: '' }, tables)
+    const asked = await askOwner({ ...order, sharing }, { lines: open, reason: '' }, tables)
     return await viewOf(asked, tables)
   }
-  if (isOnlyOpen && !isForced) {
-    const placed = await withParts(remarked, tables)
+  if (isOnlyOpen && !plan.force) {
+    const placed = await withParts(order, tables)
     const isAtStore = (await takenFromStores(placed, open, tables)).length > 0
-    if (isAtStore) return await cancelAtStores(placed, { open, by, restock }, tables)
+    if (isAtStore) return await cancelAtStores(placed, plan, tables)
   }
-  const fate = restock ? 'restock' : 'write off'
-  const plan = { by, shipped, open, fate, postage, amount, amounts, debt: noDebt } as const
-  const whole = { ...plan, reason: reasonOf[by], force: isForced }
-  const decided = await decideRefund(remarked, whole, tables)
+
+  const decided = await decideRefund(order, plan, tables)
   return decided.ok ? await viewOf(decided.value, tables) : decided
 }
 
@@ -163,31 +152,7 @@ export async function refundable(
   return no(`${origin.partner} tells nothing about this order. Refund its purchase instead.`)
 }
 
-/** Keeps the words of whoever has decided, for the other two. */
-function withRemark(order: SellerOrderRow, remark: Remark): SellerOrderRow {
-  if (remark.text === '') return order
-  return { ...order, remarks: [...(order.remarks ?? []), remark].slice(-orderLimits.remarks) }
-}
-
-/** A refund of nothing but open units is a cancellation, and so can wait for tills. */
-async function cancelAtStores(
-  placed: Placed,
-  { open, by, restock }: Pick<RefundPlan, 'open' | 'by'> & { readonly restock: boolean },
-  tables: TableSession,
-): Promise<Outcome<OrderView>> {
-  const problem =
-    tooManyRefunds(placed.order)?.message ??
-    (await fateConflict(placed, { lines: open, isRestocked: restock }, tables)) ??
-    (restock ? undefined : await writeOffProblem(placed, open, tables))
-  if (problem !== undefined) return no(problem)
-  const said =
-    by === 'seller'
-      ? { by, reason: '' }
-      : ({ by: 'marketplace', reason: reasons.refunded } as const)
-  const order = await cancelOrAsk(placed, { ...said, lines: open, isRestocked: restock }, tables)
-  return await viewOf(order, tables)
-}
-
+/** A refund in the terms of its order. */
 export type RefundPlan = Pick<RefundLabels, 'id' | 'reason' | 'sellerId'> & {
   readonly by: Decider
   /** At most keptOf() and openOf(). */
@@ -198,9 +163,51 @@ export type RefundPlan = Pick<RefundLabels, 'id' | 'reason' | 'sellerId'> & {
   /** For the whole order, and for single lines. */
   readonly amount: number
   readonly amounts?: readonly LineAmount[]
+  /** What an earlier refund has failed to pay, and this one pays, too. */
   readonly debt: Debt
   /** Also open units that a store has accepted, and may have handed over. */
   readonly force?: true | undefined
+}
+
+/** Returns a sentence if the order lacks the units or items that the request names. */
+function planOf(order: SellerOrderRow, request: z.output<typeof ofOrder>): RefundPlan | string {
+  const { postage, amount, amounts: onItems = [], force } = request
+  const among = (wanted: WantedLines, units: readonly Units[], verb: string) =>
+    wanted.length === 0 ? [] : choose(order, wanted, { units, verb })
+  const shipped = among(request.shipped, keptOf(order), 'refunded as shipped')
+  if (typeof shipped === 'string') return shipped
+  const open = among(request.open, openOf(order), 'cancelled')
+  if (typeof open === 'string') return open
+  const items = order.lines.map(({ category, serial }) => itemId(category, serial))
+  const stranger = onItems
+    .map((one) => itemId(one.itemId.category, one.itemId.serial))
+    .find((id) => !items.includes(id))
+  if (stranger !== undefined) return `Order ${order.id} has no item ${stranger}.`
+  const amounts = onItems.map((one) => ({ serial: one.itemId.serial, amount: one.amount }))
+  const by = request.sellerId === undefined ? 'operator' : 'seller'
+  const [reason, fate] = [reasonOf[by], request.restock ? 'restock' : 'write off'] as const
+  return { by, reason, shipped, open, fate, postage, amount, amounts, debt: noDebt, force }
+}
+
+/** Keeps the words of whoever has decided, for the other two. */
+function withRemark(order: SellerOrderRow, remark: Remark): SellerOrderRow {
+  if (remark.text === '') return order
+  return { ...order, remarks: [...(order.remarks ?? []), remark].slice(-orderLimits.remarks) }
+}
+
+/** A refund of nothing but open units is a cancellation, and so can wait for tills. */
+async function cancelAtStores(
+  placed: Placed,
+  { open, by, fate }: RefundPlan,
+  tables: TableSession,
+): Promise<Outcome<OrderView>> {
+  const wanted = { ...cancelledBy[by], lines: open, isRestocked: fate === 'restock' }
+  const problem =
+    tooManyRefunds(placed.order)?.message ??
+    (await fateConflict(placed, wanted, tables)) ??
+    (wanted.isRestocked ? undefined : await writeOffProblem(placed, open, tables))
+  if (problem !== undefined) return no(problem)
+  return await viewOf(await cancelOrAsk(placed, wanted, tables), tables)
 }
 
 /** Returns the new row. NOT_REFUNDABLE. */
@@ -252,11 +259,7 @@ function withUnitsMoved(
   const lines = plus(shipped, open)
   const wanted = { lines, postage, amount, amounts: [...amounts, ...answered.amounts] }
   if (open.length === 0) return { order: returned, wanted }
-  const said =
-    by === 'seller'
-      ? { by, reason: '' }
-      : ({ by: 'marketplace', reason: reasons.refunded } as const)
-  return { order: withCancellation(returned, { ...said, lines: open }), wanted }
+  return { order: withCancellation(returned, { ...cancelledBy[by], lines: open }), wanted }
 }
 
 /** For an order that counts the units of this refund as cancelled or returned already. */

@@ -62,7 +62,7 @@ const change = buyersOrder.extend({
 })
 
 const refusals = ['ORDER_NOT_FOUND', 'NOT_RETURNABLE'] as const
-const declared = { route: 'order', refusals } as const
+const declared = { route: 'order', refusals, reply: orderReply } as const
 
 export const returnCalls = {
   requestReturn: command('requestReturn', {
@@ -70,7 +70,6 @@ export const returnCalls = {
     callers: ['buyers'],
     shape: request,
     apply: requestReturn,
-    reply: orderReply,
   }),
 
   /** A part of answerReturn. Stored logs have it, and servers of 0.5.0 still send it. */
@@ -84,7 +83,6 @@ export const returnCalls = {
       const plain = { ...fields, stage, words, withPostage: false, amount: 0 } as const
       return answerReturn(plain, tables, groupTimeMs)
     },
-    reply: orderReply,
   }),
 
   answerReturn: command('answerReturn', {
@@ -93,7 +91,6 @@ export const returnCalls = {
     callersWith: unlessByOperator,
     shape: answer,
     apply: answerReturn,
-    reply: orderReply,
   }),
 
   changeReturn: command('changeReturn', {
@@ -101,7 +98,6 @@ export const returnCalls = {
     callers: ['buyers'],
     shape: change,
     apply: changeReturn,
-    reply: orderReply,
   }),
 }
 
@@ -139,8 +135,7 @@ async function requestReturn(
   const lines = choose(order, wanted, { units, verb: 'returned' })
   if (typeof lines === 'string') return no(lines)
   const added = { state: 'requested', lines, reason, answer: '', atMs: groupTimeMs } as const
-  const updated = await addReturn(order, added, tables)
-  return await viewOf(updated, tables)
+  return await viewOf(await addReturn(order, added, tables), tables)
 }
 
 export async function addReturn(

@@ -8,16 +8,22 @@ import { orderLimits } from '../../common/orders/orders.ts'
 import { withdrawalEndsAtMs } from '../../common/orders/withdrawal.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
-import * as field from '../fields.ts'
 import { cancelForBuyer } from '../fulfilment/cancel.ts'
 import { putOrder } from '../fulfilment/changes.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost, minus, plus } from '../items/units.ts'
-import { buyersOrder, choose, estimateOrder, findOrder, wantedLines } from '../orders/access.ts'
+import {
+  buyersOrder,
+  choose,
+  estimateOrder,
+  findOrder,
+  ifManyLines,
+  wantedLines,
+} from '../orders/access.ts'
 import { mailAbout } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
-import { tooManyRefunds } from '../orders/money/due.ts'
 import { returnable } from '../orders/money/claims.ts'
+import { tooManyRefunds } from '../orders/money/due.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
 import { openOf, withoutExemption, withParts, withRightOfWithdrawal } from '../orders/units.ts'
 import { addReturn, isSellerGone, sellerIsGone } from './returns.ts'
@@ -29,7 +35,7 @@ export const withdrawFromOrder = command('withdrawFromOrder', {
   route: 'order',
   refusals: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE', 'QUANTITY_LIMIT'],
   shape: statement,
-  costlyFor: ({ lines, buyerId }) => (field.areManyLines(lines) ? `buyer ${buyerId}` : undefined),
+  costlyFor: ifManyLines,
   weigh: estimateOrder,
   apply: withdraw,
   reply: orderReply,

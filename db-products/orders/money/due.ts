@@ -140,33 +140,12 @@ export function together(refund: Debt, debt: Debt): Debt {
   }
 }
 
-/** Lists a debt that is granted. The buyer is not paid again what a lost dispute has paid. */
+/** Lists a debt that is granted. */
 export function withDue(order: SellerOrderRow, labels: RefundLabels, debt: Debt): SellerOrderRow {
   if (order.at_pickup) return listingAtPickup(order, labels, debt)
-  const { disputes } = order
-  const dispute = disputes?.find((one) => unusedOf(one) > 0)
-  const total = totalOf(order, debt)
-  if (!disputes || !dispute || labels.isPaidElsewhere || total <= 0) {
-    return listing(order, labels, debt)
-  }
-  const uncovered = partOf(order, debt, Math.max(0, total - unusedOf(dispute)))
-  // A postage that two refunds share is counted in parts.
-  const postage = rebateOf([], debt.withPostage && uncovered.postage > 0 ? order.postage : 0)
-  const covered = {
-    lines: debt.lines,
-    withPostage: debt.withPostage && postage.postage === 0,
-    rebate: addRebates(addRebates(debt.rebate, postage), uncovered, -1),
-  }
-  const noted = disputes.with(disputes.indexOf(dispute), paying(order, dispute, covered))
-  const granted = withRebate({ ...order, disputes: noted }, 'granted', postage)
-  const listed = listing(
-    granted,
-    { ...labels, isPaidElsewhere: true, disputeId: dispute.id },
-    covered,
-  )
-  // A restored order hears of a late win again, and must then list the same ids.
-  const id = labels.id && isLateWinId(labels.id) ? `${labels.id}-rest` : undefined
-  return withDue(listed, { ...restOfSetOff, id }, { ...noDebt, rebate: uncovered })
+  const lost = order.disputes?.find((one) => unusedOf(one) > 0)
+  const isSetOff = lost && !labels.isPaidElsewhere && totalOf(order, debt) > 0
+  return isSetOff ? listingSetOff(order, labels, debt, lost) : listing(order, labels, debt)
 }
 
 export function listing(
@@ -200,6 +179,34 @@ export const restOfSetOff: RefundLabels = {
   kind: 'amount',
   isRestocked: false,
   reason: "The buyer's bank has taken back only a part.",
+}
+
+/**
+ * The buyer is not paid again what a lost dispute has paid. If the bank has taken back 15.00, a
+ * refund of 20.00 is listed as two: 15.00 that are only recorded, and 5.00 that are to be paid.
+ */
+function listingSetOff(
+  order: SellerOrderRow,
+  labels: RefundLabels,
+  debt: Debt,
+  dispute: Dispute,
+): SellerOrderRow {
+  const uncovered = partOf(order, debt, Math.max(0, totalOf(order, debt) - unusedOf(dispute)))
+  // A postage that two refunds share is counted in parts.
+  const postage = rebateOf([], debt.withPostage && uncovered.postage > 0 ? order.postage : 0)
+  const covered = {
+    lines: debt.lines,
+    withPostage: debt.withPostage && postage.postage === 0,
+    rebate: addRebates(addRebates(debt.rebate, postage), uncovered, -1),
+  }
+  const all = order.disputes ?? []
+  const disputes = all.with(all.indexOf(dispute), paying(order, dispute, covered))
+  const granted = withRebate({ ...order, disputes }, 'granted', postage)
+  const paid = { ...labels, isPaidElsewhere: true, disputeId: dispute.id } as const
+  // A restored order hears of a late win again, and must then list the same ids.
+  const id = labels.id && isLateWinId(labels.id) ? `${labels.id}-rest` : undefined
+  const rest = { ...noDebt, rebate: uncovered }
+  return withDue(listing(granted, paid, covered), { ...restOfSetOff, id }, rest)
 }
 
 /** Notes in a dispute that it has paid for this refund. */
