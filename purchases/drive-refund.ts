@@ -1,6 +1,10 @@
 /**
- * Drives a refund through its states (common/purchase-states.ts): first the money, then the units
- * and the counts.
+ * Pays a refund that an order has made due (db-products/refunds/decide.ts). Recovery finds it
+ * there, and calls refundOrder(). The steps are:
+ * 1. *Open.* The customers group records the refund with its purchase, as `pending`.
+ * 2. *Repay.* The payment service gives the money back, and the record says `repaid`.
+ * 3. *Count.* The order and the ledger count it (db-products/refunds/count.ts), and the record says
+ *    `completed`.
  *
  * It needs no claim. The only decision is that of the payment service, which makes it once for each
  * reference. So several servers may drive the same refund at the same time.
@@ -53,6 +57,11 @@ export async function openRefundOf(
   return (await open(units, ports, deadline)) !== 'too early'
 }
 
+/**
+ * Resolves with the refund's record, or with why there is none to drive now. `too early`: a later
+ * round tries again. `at provider`: it waits for Stripe. `lost`: a restore has lost its purchase.
+ * Undefined: somebody has refunded its units already.
+ */
 async function open(units: DueRefund, ports: Ports, deadline: Deadline) {
   const { records } = ports
   const retry = <T>(call: (attempt: Deadline) => Promise<T>) => withRetry(call, ports, deadline)

@@ -1,7 +1,16 @@
 /**
- * A till may have handed over what it has accepted, without this group knowing. So such units are
- * cancelled only when it gives them up, whoever wants that (T21). For the seller and the
- * marketplace, the order keeps them in `cancel_request.decided` until then.
+ * Cancels units that a store has accepted. Its till works offline, so the cashier may have handed
+ * them over without this group knowing. Refunding them at once could give the buyer both the goods
+ * and the money. So they are cancelled only when the till gives them up (T21).
+ *
+ * Say a seller cancels three mugs of 10.00, and a store has accepted two of them:
+ * 1. takenFromStores() finds these two. The third is cancelled at once, and 10.00 become due.
+ * 2. askStores() notes the two in the order's `cancel_request.decided`, and tells the till.
+ * 3. If the till gives them up, grantDecided() cancels them, and the other 20.00 become due.
+ * 4. If it reports that it has handed them over, dropUnaccepted() forgets the request.
+ *
+ * The marketplace cancels in the same way. A buyer's request is in `cancel_request.lines`
+ * (cancel.ts).
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
@@ -25,7 +34,10 @@ import { noteCancellation, putOrder } from './changes.ts'
 import { endUncollected } from './pickups.ts'
 import { freeUnits } from './units.ts'
 
-/** Those of these open units that a cancellation would take from a store that has accepted them. */
+/**
+ * Which of these open units must come from a store that has accepted them. A cancellation takes all
+ * other open units first.
+ */
 export async function takenFromStores(
   placed: Placed,
   units: readonly Units[],
@@ -38,8 +50,9 @@ export async function takenFromStores(
 }
 
 /**
- * A sentence, if asking the tills for these open units would change what becomes of those that they
- * are asked for already, or the other way round. All units of a request share one fate.
+ * A sentence, if these units cannot join those that the order is waiting for already. The order has
+ * one `isRestocked` for all of them. So if a mug waits to go back on sale, a broken teapot cannot
+ * be added to be written off: that would write the mug off, too.
  */
 export async function fateConflict(
   placed: Placed,
@@ -51,6 +64,7 @@ export async function fateConflict(
   if (!earlier || !(await isGroupAt('0.6.0', tables))) return undefined
   const asked = await takenFromStores(placed, lines, tables)
   const isSame = !earlier.isUncollected && isRestocked === earlier.isRestocked
+  // The seller may change its mind, and write off all the units that wait.
   const writesOffAll = !isRestocked && minus(earlier.lines, asked).length === 0
   if (asked.length === 0 || isSame || writesOffAll) return undefined
   const waits = `Order ${id} waits for a till to give up units that`
@@ -59,7 +73,10 @@ export async function fateConflict(
   return `${waits} ${fate}. Give the same answer for these, wait for the till, or force this.`
 }
 
-/** Asking again for the same units adds none. They answer the buyer's request, if there is one. */
+/**
+ * Adds units to those that wait for a till, and stores the order. Asking again for the same units
+ * adds none. If the buyer has asked to cancel them, too, they leave the buyer's request.
+ */
 export async function askStores(
   placed: Placed,
   wanted: DecidedCancellation,
@@ -89,8 +106,9 @@ export async function tellTills({ parts }: Placed, tables: TableSession): Promis
 }
 
 /**
- * For a part that its till is giving up. Returns what is left of it. It is still at its store, so
- * units that are written off leave the right shelf.
+ * A till gives up this part. Cancels those of its units that the order was waiting for, and returns
+ * the rest of the part, if any. Call it while the part is still at its store, so that units which
+ * are written off leave the right shelf.
  */
 export async function grantDecided(
   part: StoreOrderRow,
@@ -102,6 +120,7 @@ export async function grantDecided(
   const { decided, lines: buyers = [], reason } = order.cancel_request ?? {}
   const lines = atMost(decided?.lines ?? [], part.lines)
   if (decided === undefined || lines.length === 0) return part
+  // The seller has ended a pickup for which nobody came.
   if (decided.isUncollected) {
     const ended = { lines, partId: part.id, atMs: groupTimeMs }
     await endUncollected(withoutDecided(order, lines), ended, tables)
@@ -113,7 +132,8 @@ export async function grantDecided(
   const ended = await noteCancellation(withoutDecided(order, lines), { ...decided, lines }, tables)
   // The buyer's own request is about other units.
   const now = withRequest(ended, buyers, reason)
-  // If a lost dispute has asked, there may be nothing left to bear (refunds/disputes.ts).
+  // A lost dispute cancels the open units. If these were all that was left of the order, the operator
+  // need not decide who bears the loss (refunds/disputes.ts).
   const isSettled = now.disputes?.some(({ state }) => state === 'lost') && leftOf(now) === 0
   await putOrder(isSettled ? settling(now, 'seller') : now, tables)
   return await restOf(part, tables)
@@ -127,7 +147,10 @@ async function restOf(
   return rest?.store_id === null ? undefined : rest
 }
 
-/** After a part has ended. Its order may have more units of those items, which were not meant. */
+/**
+ * After a part has ended, the order stops waiting for units that no store has any more. Otherwise
+ * the request would pass on to other units of the same items, which nobody has meant to cancel.
+ */
 export async function dropUnaccepted(orderId: number, tables: TableSession): Promise<void> {
   // Reading the order could end the step of an old log entry earlier (step.ts).
   if (!(await isGroupAt('0.6.0', tables))) return

@@ -1,6 +1,6 @@
 /**
- * Stores a changed order, and keeps its ledger, its sales and its trade in step. The callers move
- * the units. Every cancelled or returned unit is owed to the buyer once.
+ * The last step of a command that changes an order: it stores the row, and keeps the ledger, the
+ * sales and the trade in step with it. The caller has moved the stock already (units.ts).
  */
 import { assert } from '../../common/assert.ts'
 import { itemId } from '../../common/ids.ts'
@@ -24,8 +24,9 @@ import { cancelUnits } from '../trades/trades.ts'
 import { allowVotes } from '../votes/allow.ts'
 
 /**
- * Like putOrder(), after withRefund(). The buyer of a partner gets the money from that partner. So
- * there is nothing to wait for here: the refund is counted at once, and lowers the trade.
+ * Like putOrder(), for an order that may have refunds due. The buyer of a partner gets the money
+ * from that partner. So for such an order there is nothing to wait for: its refunds are counted at
+ * once, and lower what the partner owes us.
  */
 export async function putOwing(
   order: SellerOrderRow,
@@ -123,7 +124,10 @@ async function followPayment(
 const wantedIn = ({ lines }: SellerOrderRow): ReturnType<typeof unitsBy> =>
   unitsBy(lines, ({ quantity, cancelled }) => quantity - cancelled)
 
-/** For units that have left their parts. */
+/**
+ * Counts units as cancelled, makes their refund due, and stores the order. The caller must have
+ * taken them out of their parts. So every cancelled unit is owed to the buyer once.
+ */
 export async function noteCancellation(
   order: SellerOrderRow,
   { isRestocked = true, ...cancelled }: Cancelled & { readonly isRestocked?: boolean },

@@ -1,7 +1,19 @@
 /**
- * The calls of going live (docs/internals/decisions/0078). A live group ends its test orders and
- * sets them aside by itself, as group time moves. `goLive` does the same steps for a caller who
- * waits for the end.
+ * Takes test money out of the ledger when a marketplace begins to take real money
+ * (docs/internals/decisions/0078). There is only one ledger. So a seller who has sold for 40.00
+ * with a test card has that in the balance, and the first real payout would include it.
+ *
+ * Each order has the *mode* of its payment, `test` or `live`. The office calls, in this order
+ * (office/work/money/going-live.ts):
+ * 1. `listUnsortedMoney` and `setModes`, for old orders that have no mode. The office reads it from
+ *    their purchases. If it cannot, the mode is `unclear`.
+ * 2. `goLive`, until that is done. It *sets aside* the test orders: it takes back what they have
+ *    booked, and cancels their open units. Then it marks adjustments and payouts as live or
+ *    unclear.
+ * 3. `listUnsortedMoney` and `setModes` again, with which the operator decides what is unclear.
+ *
+ * The first live sale makes a group live, too. It then sets test orders aside by itself, as group
+ * time moves.
  */
 import { z } from 'zod'
 import { type Outcome, succeed } from '../../common/errors.ts'
@@ -36,7 +48,10 @@ const ordersSql = (columns: string, mode: string, limit: number): string => `
 const testOrdersSql = ordersSql('id', "mode = 'test'", ORDERS_AT_ONCE)
 const anyUnreadOrderSql = ordersSql('id', 'mode IS NULL', 1)
 
-/** `heavy`: there is more, and this step was as large as one may be. */
+/**
+ * One step of setting test orders aside. `more`: call it again. `heavy`: the same, and this step
+ * was as large as one may be.
+ */
 export async function setTestOrdersAside(tables: TableSession): Promise<'more' | 'heavy' | 'done'> {
   if ((await lastNumber(testOrdersDue, tables)) === 0) return 'done'
   const due = (await tables.select(testOrdersSql)).rows as { id: number }[]
@@ -44,6 +59,7 @@ export async function setTestOrdersAside(tables: TableSession): Promise<'more' |
   for await (const { id } of step.through(sellerOrders, due)) {
     const order = await orderAt(id, step)
     await closeBooks(order, step)
+    // With this mode, the cancellation below books nothing.
     const aside = { ...order, mode: 'set_aside' } as const
     step.put(sellerOrders, aside)
     await cancelForMarketplace(aside, { reason, fate: 'restock', force: true }, step)
@@ -56,6 +72,9 @@ export async function setTestOrdersAside(tables: TableSession): Promise<'more' |
   return 'done'
 }
 
+/**
+ * One step. Entries are judged last, because that depends on whether their seller has test orders.
+ */
 async function goLive(
   _: object,
   tables: TableSession,
@@ -76,7 +95,10 @@ const newModes = z.object({
   entries: z.array(z.object({ id: serialNumber, mode: z.enum(modes) })).max(LISTED_MAX),
 })
 
-/** A mode that is known never changes. Large orders may be left for a repeat. */
+/**
+ * Only a missing or unclear mode changes. If the orders are large, the step ends early, and the
+ * caller finds the rest in its next list.
+ */
 async function setModes(
   { orders, entries }: z.output<typeof newModes>,
   tables: TableSession,
@@ -93,6 +115,7 @@ async function setModes(
   return succeed({})
 }
 
+/** An order as a row of `listUnsortedMoney`. Its amount is what the buyer has paid. */
 const orderColumns = `
   'order' AS kind, id, coalesce(seller_id, 0) AS "sellerId", purchase_id AS reference,
   placed_at_ms AS "atMs", '' AS note, false AS "isOpen", (
@@ -155,6 +178,7 @@ export const goingLiveCalls = {
     reply: changedReply,
   }),
 
+  /** The orders without a mode. With `isUnclear`: the orders and entries that are unclear. */
   listUnsortedMoney: query({
     ...declared,
     shape: z.object({ isUnclear: z.boolean(), referenceStart: z.string().max(64) }),
@@ -172,6 +196,7 @@ export const goingLiveCalls = {
     },
   }),
 
+  /** The sums of all that was ever set aside, for the operator's report. */
   getSetAside: query({
     ...declared,
     shape: z.object({}),

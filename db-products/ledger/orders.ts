@@ -1,6 +1,12 @@
 /**
  * Keeps the ledger in step with an order, in the command that changes the order. It also issues the
- * receipt and the credit notes.
+ * receipt and the credit notes. No caller says what to book: it books the difference between what
+ * the order is worth now (worth.ts), and what was booked for it before.
+ *
+ * Take two mugs of 10.00, with a commission of 10 %:
+ * - The sale books 18.00 as pending. They become available when the mugs' holding time ends.
+ * - A refund of one mug is decided: 9.00 are pending again, so that no payout takes them.
+ * - The buyer has the 10.00: the seller loses these 9.00, and the marketplace 1.00 of commission.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { addAmounts, allOf, type SomeAmounts } from '../../common/ledger/entries.ts'
@@ -135,6 +141,7 @@ type Refunded = {
 
 const REVERSAL_NOTE = 'A lost dispute was won after all'
 
+/** Books the change as a refund, and issues its credit note. */
 async function bookRefund(
   { id: order_id, seller_id, lines: all }: OwnOrder,
   { before, after, change, taxes }: Refunded,

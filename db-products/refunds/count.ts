@@ -1,6 +1,7 @@
 /**
- * The two ends of a refund that is due. Either the buyer has the money, and the order, its sales and
- * the ledger count it. Or the payment service has declined it, and the order goes on owing it.
+ * The two ends of a refund that is due, as a buyer server reports them (purchases/drive-refund.ts).
+ * Either the buyer has the money, and the order, its sales and the ledger count it. Or the payment
+ * service has declined it, and the order goes on owing it (failed.ts).
  */
 import { z } from 'zod'
 import { type Outcome, succeed } from '../../common/errors.ts'
@@ -34,7 +35,7 @@ const refund = z.object({
   decision: unlessEmpty(refundDecision),
 })
 
-/** `tellsPartners`: not while a replica lacks that. */
+/** Old log entries lack `tellsPartners`, and then tell no partner of the refund. */
 type Refund = z.output<typeof refund> & { readonly tellsPartners?: true | undefined }
 
 const ended = z.object({
@@ -75,10 +76,15 @@ async function countRefund(paid: Refund, tables: TableSession): Promise<Outcome<
   const repaid = { ...paid, lines, postageOf }
   const order = await readOrder(decision?.orderId ?? orderIdOf(refundId), tables)
   const due = order && (await rulesOf(tables)).dueFor(order, repaid)
+  // The money has moved, so it is counted even if no order lists it, as after a restore.
   if (!order || !due) return await countUnexpected(repaid, tables)
   return await countDue(order, due, tables)
 }
 
+/**
+ * The refund leaves the order's list. Storing the order books it in the seller's ledger, with a
+ * credit note (ledger/orders.ts). The row in `refunds` makes a repeat do nothing.
+ */
 async function countDue(
   order: SellerOrderRow,
   due: OrderRefund,
@@ -97,7 +103,8 @@ async function closeRefund(
   const order = await readOrder(orderId, tables)
   if (order === undefined) return succeed({})
   const due = order.refunds.find(({ id }) => id === refundId)
-  // Its purchase is lost, so it has no record. But the order would owe what nobody is to get.
+  // An order that is paid at pickup lists only what is to be recorded. If that is still listed, its
+  // purchase is lost. It is counted anyway, or the order would owe money that nobody is to get.
   if (due !== undefined && order.at_pickup) return await countDue(order, due, tables)
   const closed = without(refundId, order)
   if (due === undefined || text === undefined) {

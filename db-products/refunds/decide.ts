@@ -1,6 +1,9 @@
 /**
- * Carries out a seller's or the operator's refund: it moves the units and answers returns in the
- * command that makes the money due. So nobody can ship, cancel or refund the same units afterwards.
+ * Decides the refund that a seller or the operator asks for. No money moves yet. One command moves
+ * the units and makes the money *due*, so nobody can ship, cancel or refund the same units again.
+ *
+ * A buyer server then finds what is due, and has it paid (purchases/drive-refund.ts). count.ts
+ * takes it from there.
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
@@ -59,6 +62,10 @@ const lineAmounts = z
   .array(z.object({ itemId: field.itemReference, amount: integer(1, AMOUNT_MAX) }))
   .max(field.LINES_MAX)
 
+/**
+ * `shipped` and `open` are units, which get their price. `amount` is money without units for the
+ * whole order, and `amounts` is the same for single items.
+ */
 const ofOrder = decidersOrder
   .extend({
     shipped: wantedLines,
@@ -142,6 +149,7 @@ async function refundOrder(
   return decided.ok ? await viewOf(decided.value, tables) : decided
 }
 
+/** Our copy of a partner's order can be refunded only while that partner keeps it up to date. */
 export async function refundable(
   named: z.output<typeof decidersOrder>,
   tables: TableSession,
@@ -210,13 +218,15 @@ async function cancelAtStores(
   return await viewOf(await cancelOrAsk(placed, wanted, tables), tables)
 }
 
-/** Returns the new row. NOT_REFUNDABLE. */
+/** Carries out a plan, and returns the new row. NOT_REFUNDABLE. */
 export async function decideRefund(
   order: SellerOrderRow,
   plan: RefundPlan,
   tables: TableSession,
 ): Promise<Outcome<SellerOrderRow>> {
   const { shipped, open, fate, by } = plan
+
+  // 1. Check, on a row that has the units moved already but is not stored.
   const tooMany = tooManyRefunds(order)
   if (tooMany) return refuse('NOT_REFUNDABLE', tooMany)
   const rules = await rulesOf(tables)
@@ -233,6 +243,8 @@ export async function decideRefund(
     moneyProblem(moved, wanted, rules) ??
     (fate === 'write off' ? await writeOffProblem(placed, open, tables) : undefined)
   if (problem !== undefined) return no(problem)
+
+  // 2. Move the stock. A copy has none, so its trade counts the units, and its owner hears of that.
   if (order.origin) {
     const refusal = await refundInTrade(order, wanted, tables)
     if (refusal !== undefined) return no(refusal)
@@ -241,12 +253,20 @@ export async function decideRefund(
     await freeUnits(placed, { units: open, why: 'refunded', fate }, tables)
     if (fate === 'restock') await putBack(counting(order, 'cancelled', open), shipped, tables)
   }
+
+  // 3. Price the refund, and list it as due (orders/money/due.ts).
   const decided = withRefunds(moved, { ...plan, wanted }, rules)
+
+  // 4. Write the mails, and store the row. The ledger then holds the seller's share back.
   await mailChanges(order, decided, tables)
   if (by === 'operator') await mailRefundByOperator(order, decided, tables)
   return succeed(await putOwing(decided, tables))
 }
 
+/**
+ * Counts the shipped units as returned, and the open ones as cancelled. If the buyer has a claim
+ * open for those shipped units, this refund answers it.
+ */
 function withUnitsMoved(
   order: SellerOrderRow,
   { shipped, open, by, postage, amount, amounts = [] }: RefundPlan,
@@ -262,7 +282,10 @@ function withUnitsMoved(
   return { order: withCancellation(returned, { ...cancelledBy[by], lines: open }), wanted }
 }
 
-/** For an order that counts the units of this refund as cancelled or returned already. */
+/**
+ * A sentence, if the postage or the amounts do not fit. The order must count the units of this
+ * refund as cancelled or returned already.
+ */
 export function moneyProblem(
   order: SellerOrderRow,
   wanted: Wanted,
@@ -280,6 +303,10 @@ export function moneyProblem(
   return rules.amountProblem(order, wanted)
 }
 
+/**
+ * Lists the refund, and a second one if the postage is now too high. Say three units cost 9.00 to
+ * ship, and two cost 7.00. Refunding one open unit then makes 2.00 of postage due as well.
+ */
 function withRefunds(
   order: SellerOrderRow,
   plan: RefundPlan & { readonly wanted: Wanted },

@@ -105,7 +105,7 @@ async function repeatRefunds(
   return await viewOf(await putOwing(due, tables), tables)
 }
 
-/** Tries again what has failed. */
+/** Lists all that the order owes from failed refunds as one new refund. */
 export function withDebtDue(
   order: SellerOrderRow,
   { withDue }: Rules,

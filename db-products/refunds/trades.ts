@@ -1,7 +1,12 @@
 /**
- * What our buyer gets back of a trade. The owner may cancel units, and our operator may refund them.
- * Both are counts that only grow, and the buyer gets the larger one. So nothing is refunded twice,
- * and the order of messages does not matter. We owe less only once the owner has said so.
+ * What our buyer gets back of a *trade*, which is a purchase from a partner. The partner, who owns
+ * the order, may cancel units, and our operator may refund them. Both are counts that only grow,
+ * and the buyer gets the larger one. So nothing is refunded twice, in whatever order messages
+ * arrive.
+ *
+ * Say our operator refunds one of three mugs. If the owner then reports one as cancelled, the buyer
+ * gets nothing more. If it reports two, the buyer gets one more. We owe the owner less only once it
+ * has reported them.
  */
 import { createHash } from 'node:crypto'
 import { parseItemId } from '../../common/ids.ts'

@@ -100,7 +100,7 @@ export type Selling = {
   readonly terms?: SaleTerms | undefined
 }
 
-/** `mode`: that of the payment. A server or a partner of 0.5.0 does not tell it. */
+/** `mode`: that of the payment. Log entries of 0.5.0 lack it. */
 export type Confirmation = Selling & {
   readonly purchaseId: string
   readonly mode?: Mode | undefined

@@ -1,6 +1,13 @@
 /**
  * The money of an order, line by line: what is left to refund, and what the order owes. All
  * functions are pure, and all amounts are minor units.
+ *
+ * A refund pays for whole units and the whole postage, which the order counts. All else is its
+ * *rebate*: a part of the postage, and an *adjustment* that is spread over the lines. Giving 3.00
+ * back for a scratched mug of 10.00 is an adjustment of 3.00. If that mug is returned later, its
+ * refund has one unit and an adjustment of −3.00, and so pays 7.00.
+ *
+ * Money is *granted* when its refund is decided, and *refunded* when the buyer has it.
  */
 import { sumOf } from '../../../common/ledger/shares.ts'
 import { unusedOf } from '../../../common/orders/orders.ts'
@@ -78,6 +85,8 @@ export function addRebates(
 export const unspreadIn = ({ adjustment, lines }: LineRebate): number =>
   adjustment - sumOfAmounts(lines)
 
+// What is left of an order.
+
 /** The columns that say what is left of an order. A stored result has them, too. */
 export type Paid = Pick<SellerOrderRow, 'lines' | 'postage' | 'postage_state' | 'returns'> &
   Partial<Pick<SellerOrderRow, 'rebates'>>
@@ -97,7 +106,11 @@ export function leftOfLines(order: Paid): LineAmount[] {
   return amountsBy(order.lines, (line) => price(line) - reduced(line))
 }
 
-/** What shipped units can still get. The amount of a claim never moves to units that have not left. */
+/**
+ * What shipped units can still get. The amount of a claim never moves to units that have not left.
+ * Say one of two mugs of 10.00 is shipped, and its claim has got 4.00. The line has 16.00 left, but
+ * the shipped mug only 6.00.
+ */
 export function leftOfKept(order: Paid): ReturnType<typeof byLine> {
   const [price, left] = [byLine(pricesOf(order, keptOf(order))), byLine(leftOfLines(order))]
   const [got, reduced] = [byLine(...order.returns.map((one) => one.amounts)), reductionsOf(order)]
@@ -110,6 +123,8 @@ export const postageLeft = (order: Paid): number =>
 
 export const leftOf = (order: Paid): number =>
   priceOf(order, unendedOf(order)) + postageLeft(order) - grantedOf(order).adjustment
+
+// What an order owes.
 
 /** What a refund pays for. `withPostage`: all of it. A part is in the rebate. */
 export type Debt = Pick<OrderRefund, 'lines' | 'withPostage'> & { readonly rebate: LineRebate }
@@ -155,7 +170,10 @@ export function debtOf(order: SellerOrderRow): Debt {
   }
 }
 
-/** The part of debtOf() that is for these units, and perhaps the postage. It keeps its cap. */
+/**
+ * The part of debtOf() that is for these units, and perhaps the postage. It keeps its cap: if the
+ * failed refund was to pay 7.00 for a mug of 10.00, so does the next.
+ */
 export function debtFor(order: SellerOrderRow, units: readonly Units[], hasPostage: boolean): Debt {
   const failed = debtOf(order)
   const lines = atMost(units, failed.lines)

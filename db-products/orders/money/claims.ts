@@ -22,6 +22,8 @@ import {
 import { isDisputed } from './bank.ts'
 import { isReversing, tooManyRefunds, type Wanted } from './due.ts'
 
+// Who may do what to a claim, and what it is worth.
+
 /**
  * `reduced`: the seller has paid only an amount, or has kept the postage that the claim asks for.
  * `ruled`: the operator has declined it, or paid a part.
@@ -118,6 +120,8 @@ export function heldOf(order: SellerOrderRow): Held | null {
   return claimed.length > 0 || open.some((one) => one.withPostage) ? claimed : null
 }
 
+// The buyer makes a claim.
+
 export function withNewClaim(order: SellerOrderRow, added: Return): SellerOrderRow {
   const units = isOpen(added) ? added.lines : []
   const earlier = replacingRefused(order.returns, units, (one) => !one.byOperator)
@@ -165,6 +169,8 @@ export function withPostageClaimed<Order extends Paid>(order: Order): Order {
   const { withPostage: _, ...unmarked } = marked
   return replacing(marked, unmarked)
 }
+
+// The seller or the operator answers it.
 
 /** Claims are numbered from 1 in each order. */
 export type Claim = {
@@ -255,7 +261,10 @@ const takesAllBack = (order: Paid, claim: Return): boolean =>
   claim.isWithdrawal === true &&
   minus(plus(keptOf(order), openOf(order)), unitsOfClaim(order, claim)).length === 0
 
-/** A refund of these units of a claim pays their price, less what the claim has got for them. */
+/**
+ * A refund of these units of a claim pays their price, less what the claim has got for them. If a
+ * claim for a mug of 10.00 has got 3.00, and its appeal succeeds, the mug gets 7.00.
+ */
 function deductionFor(order: Paid, claim: Return, units: readonly Units[]): LineAmount[] {
   const [got, reduced] = [byLine(claim.amounts), reductionsOf(order)]
   const others = byLine(pricesOf(order, minus(unitsOfClaim(order, claim), units)))
@@ -264,7 +273,10 @@ function deductionFor(order: Paid, claim: Return, units: readonly Units[]): Line
   return amountsBy(units, (line) => -Math.max(0, Math.min(paid(line), price(line))))
 }
 
-/** Deducts more if the shipped units that stay cannot bear what other claims have got. */
+/**
+ * Deducts more if the shipped units that stay cannot bear what other claims have got. If an earlier
+ * claim has got 15.00 for two mugs of 10.00, the next mug that comes back gets 5.00.
+ */
 function withinKept(
   order: Paid,
   units: readonly Units[],
@@ -306,6 +318,8 @@ function refusalOf(act: Act, from: Standing, claim: Return): string {
     : `This return is already ${stage}.`
 }
 
+// The buyer withdraws or appeals it.
+
 export type Change = { readonly stage: 'withdrawn' | 'appealed'; readonly words: string }
 
 /** Returns a sentence if the buyer cannot do that. */
@@ -327,6 +341,8 @@ export const mayAppeal = (order: Paid, claim: Return): boolean =>
 /** The units that an appeal of this claim would be about. */
 const appealableIn = (order: Paid, claim: Return): Units[] =>
   atMost(claimedIn(claim), returnable(order))
+
+// A refund that names no claim can answer some, too.
 
 /**
  * A refund of shipped units answers the open claims that ask for them, the oldest first. `amounts`

@@ -1,6 +1,7 @@
 /**
- * The list of an order's refunds that are due. Every refund enters it before money moves, and leaves
- * it when the buyer has the money or the payment service has declined. All functions are pure.
+ * The life of a refund in its order's row. It is priced, granted, and listed in `refunds` as *due*
+ * before money moves. A buyer server fetches it from there. It leaves the list when the buyer has
+ * the money, or the payment service has declined. All functions are pure; amounts.ts has the terms.
  */
 import { itemId } from '../../../common/ids.ts'
 import { fill, sumOf } from '../../../common/ledger/shares.ts'
@@ -53,6 +54,7 @@ import {
   unspreadIn,
 } from './amounts.ts'
 
+/** What a refund is asked to pay, before it is priced. */
 export type Wanted = {
   /** The order counts them as cancelled or returned already. */
   readonly lines: readonly Units[]
@@ -73,6 +75,7 @@ export type NewRefund = RefundLabels &
   Pick<Wanted, 'lines'> &
   Partial<Wanted> & { readonly debt?: Debt }
 
+/** Prices a refund, grants it, and lists it as due. */
 export function withRefund(order: SellerOrderRow, refund: NewRefund): SellerOrderRow {
   const { postage = excessPostage(order), amount = 0, amounts = [], ...more } = refund
   const { lines, debt = noDebt, ...labels } = more
@@ -80,7 +83,10 @@ export function withRefund(order: SellerOrderRow, refund: NewRefund): SellerOrde
   return withDue(granting(order, priced), labels, together(priced, debt))
 }
 
-/** What the postage is too high, now that units are cancelled. */
+/**
+ * By how much the postage is too high, now that units are cancelled. At 5.00 for the first unit and
+ * 2.00 for each further one, three units have cost 9.00. With one of them cancelled, it is 2.00.
+ */
 export function excessPostage(order: SellerOrderRow): number {
   if (stateOf(order.lines) === 'cancelled' || isAllWithdrawn(order)) return postageLeft(order)
   if (order.postage_rate === null) return 0
@@ -96,10 +102,17 @@ export const isAllWithdrawn = (order: SellerOrderRow): boolean =>
 /**
  * Units get their price, but never more than is left of their line. An amount for the whole order
  * is spread over what is then left of the lines, and only its excess is taken from the postage.
+ *
+ * Take two mugs of 10.00, a teapot of 30.00, and 5.00 of postage:
+ * - An amount of 10.00 takes 4.00 from the mugs, and 6.00 from the teapot.
+ * - If the mugs are returned after that, the first gets 10.00, and the second the 6.00 that are
+ *   left.
+ * - An amount of 52.00 instead takes all 50.00 of the lines, and 2.00 of the postage.
  */
 function priceRefund(order: Paid, { lines, amount, ...wanted }: Wanted): Debt {
   const [left, named] = [byLine(leftOfLines(order)), byLine(wanted.amounts)]
   const price = byLine(pricesOf(order, lines))
+  // `left` is without the units of this refund. Where it is negative, they get that much less.
   const own = byLine(
     amountsBy(order.lines, (line) => Math.max(-price(line), Math.min(named(line), left(line)))),
   )
@@ -108,7 +121,7 @@ function priceRefund(order: Paid, { lines, amount, ...wanted }: Wanted): Debt {
   const postage = Math.min(postageLeft(order), wanted.postage + amount - sumOf(shares))
   const taken = amountsBy(order.lines, (line, place) => own(line) + (shares[place] ?? 0))
   const total = priceOf(order, lines) + sumOfAmounts(taken) + postage
-  // An earlier amount may have taken more than the lines had, so the whole order has a cap, too.
+  // An amount from before 0.5.0 may have taken more than the lines had, so the order has a cap, too.
   const cut = Math.min(total, Math.max(0, sumOfAmounts(taken) + postage - leftOf(order)))
   const withPostage = postage > 0 && postage === order.postage
   const rebate = rebateOf(taken, withPostage ? 0 : postage)
@@ -148,6 +161,7 @@ export function withDue(order: SellerOrderRow, labels: RefundLabels, debt: Debt)
   return isSetOff ? listingSetOff(order, labels, debt, lost) : listing(order, labels, debt)
 }
 
+/** Appends the refund to the list, under the next number of the order unless it has an id. */
 export function listing(
   order: SellerOrderRow,
   { id: given, ...labels }: RefundLabels,
@@ -159,6 +173,7 @@ export function listing(
   const id = withRebateInId(given ?? orderRefundId(order.id, refund_count), rebate)
   const due = { ...labels, ...what, id, ...(!isEmpty(rebate) && { rebate }) }
   const listed = { ...order, refund_count, refunds: [...order.refunds, due] }
+  // A refund in Stripe's Dashboard may have paid this one, so no server must send it to Stripe.
   const guess = labels.isPaidElsewhere ? undefined : openGuessOf(order)
   if (guess === undefined) return listed
   const overtaking = { ...guess, overtaken: [...(guess.overtaken ?? []), id] }
@@ -230,6 +245,8 @@ function partOf(order: SellerOrderRow, debt: Debt, amount: number): LineRebate {
   return { ...rebateOf(lines, postage), adjustment: amount - postage }
 }
 
+// What a command checks before it adds a refund.
+
 /** Undefined: there is room for another refund. */
 export function tooManyRefunds(order: SellerOrderRow): { message: string } | undefined {
   const again = 'Try again in a minute.'
@@ -259,11 +276,14 @@ export function amountProblem(order: SellerOrderRow, wanted: Wanted): string | u
 /** A reversal is the first in the list, and the refunds after it wait until it is counted. */
 export const isReversing = ({ refunds }: SellerOrderRow): boolean => refunds[0]?.kind === 'reversal'
 
+/** A refund in Stripe's Dashboard that may be for this order, until the operator has decided. */
 export const openGuessOf = ({ disputes }: SellerOrderRow): Dispute | undefined =>
   disputes?.find(({ state, isGuess }) => state === 'lost' && isGuess)
 
 export const mayBeRefunded =
   "A refund in Stripe's Dashboard may have paid this. The operator must first decide who bears that."
+
+// What a buyer server gets, and what it reports when it has paid.
 
 /** Those that a buyer server may pay now. */
 export const payableOf = (order: SellerOrderRow): readonly OrderRefund[] =>

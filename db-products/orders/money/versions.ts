@@ -1,6 +1,7 @@
 /**
  * Picks the rules by which a group decides. A log entry from before an upgrade must write exactly
- * the rows and results that it did in its own release. older/ has what differs there.
+ * the rows and results that it did in its own release, and older/ has what differs there. For
+ * today's entries, `rules.withRefund` is simply withRefund() of due.ts, and so on.
  */
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'

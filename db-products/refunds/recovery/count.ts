@@ -1,7 +1,9 @@
 /**
- * Counts a refund that no order has listed as it was paid. A restore has lost its decision, its sale
- * has no order, or a partner or a server of 0.3.0 has made it. Before the upgrade to 0.5.0, every
- * refund is counted here, so what this writes then must not change.
+ * Counts a refund that is paid, although no order lists it like that. A restore has lost its
+ * decision, its sale has no order, or a partner has made it. The log entries from before 0.5.0
+ * count every refund here, so what this writes for them must not change.
+ *
+ * This file counts it in the sales, the stock and the trades. order.ts has the row of the order.
  */
 import { type Outcome, refuse, succeed } from '../../../common/errors.ts'
 import { unitsIn } from '../../../common/money.ts'

@@ -134,6 +134,8 @@ function withNews(
   return { ...order, disputes: known ? all.with(all.indexOf(known), dispute) : [...all, dispute] }
 }
 
+// Claims as 0.4.0 decides them, where any amount ends a claim.
+
 const noUnits = 'Its units are refunded, or in another return.'
 
 function returnable(order: Paid): Units[] {
