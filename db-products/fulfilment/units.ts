@@ -4,6 +4,7 @@
  */
 import { assert } from '../../common/assert.ts'
 import { openUnits } from '../../common/orders/orders.ts'
+import type { UnitSource } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
@@ -56,6 +57,18 @@ export async function sendUnits(
  * seller's warehouse did not have, and so cannot have sent.
  */
 export type Fate = 'restock' | 'write off' | 'restock in stores'
+
+/** Old log entries that do not say which units they mean restock those in stores anyway. */
+export async function fateOf(
+  restock: boolean,
+  from: UnitSource | undefined,
+  tables: TableSession,
+): Promise<Fate> {
+  if (restock) return 'restock'
+  // Before 0.6.0, units that lie in stores go back on sale although they are missing.
+  const isOld = from === undefined && !(await isGroupAt('0.6.0', tables))
+  return isOld ? 'restock in stores' : 'write off'
+}
 
 type Freed = {
   readonly units: readonly Units[]

@@ -8,10 +8,9 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { type UnitSource, unitSources } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
-import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import type { Fate } from '../fulfilment/units.ts'
+import { fateOf } from '../fulfilment/units.ts'
 import type { DueRefund__Output } from '../gen/index.ts'
 import type { Units } from '../items/tables.ts'
 import { atMost, countOf, minus } from '../items/units.ts'
@@ -122,16 +121,4 @@ export function placeUnits(
   const units = `${from ? `${from} ` : ''}units of this sale`
   if (most > 0) return `Only ${most} of the ${units} can be refunded`
   return from ? `There are no ${units} to refund` : `All ${units} are refunded already`
-}
-
-/** Old log entries that do not say which units they mean restock those in stores anyway. */
-export async function fateOf(
-  restock: boolean,
-  from: UnitSource | undefined,
-  tables: TableSession,
-): Promise<Fate> {
-  if (restock) return 'restock'
-  // Before 0.6.0, units that lie in stores go back on sale although they are missing.
-  const isOld = from === undefined && !(await isGroupAt('0.6.0', tables))
-  return isOld ? 'restock in stores' : 'write off'
 }

@@ -72,7 +72,7 @@ export const returnCalls = {
     apply: requestReturn,
   }),
 
-  /** A part of answerReturn. Stored logs have it, and servers of 0.5.0 still send it. */
+  /** A part of answerReturn. No server sends it any more, but stored logs have it. */
   decideReturn: command('decideReturn', {
     ...declared,
     callers: ['sellers'],

@@ -12,7 +12,7 @@ import { isLateWinId, parseOrderRefundId } from '../../../common/orders/refunds.
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
 import { putOwing } from '../../fulfilment/changes.ts'
-import { type Fate, lowerOwed, writeOff } from '../../fulfilment/units.ts'
+import { type Fate, fateOf, lowerOwed, writeOff } from '../../fulfilment/units.ts'
 import { settleOwed } from '../../items/stock.ts'
 import { itemAt, items } from '../../items/tables.ts'
 import { countOf, minus } from '../../items/units.ts'
@@ -34,7 +34,6 @@ import {
   unassigned,
 } from '../../stores/orders.ts'
 import { isOpen, shelves, type StoreOrderRow, storeOrders } from '../../stores/tables.ts'
-import { fateOf } from '../of-sales.ts'
 import { catchUpTrade, countInTrades } from '../trades.ts'
 import { type Counted, countedIn, isStillSetOff } from './order.ts'
 
