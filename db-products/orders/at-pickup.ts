@@ -11,8 +11,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
 import type { Units } from '../items/tables.ts'
 import { countOf, unitsBy } from '../items/units.ts'
-import type { Decider } from './money/claims.ts'
-import type { SellerOrderRow } from './tables.ts'
+import type { Decider, SellerOrderRow } from './tables.ts'
 
 /** A stored result lacks some columns. */
 type Order = Pick<SellerOrderRow, 'lines'> & Partial<Pick<SellerOrderRow, 'at_pickup' | 'refunds'>>

@@ -35,7 +35,7 @@ import { handedBack, isUnpaid } from '../orders/at-pickup.ts'
 import { mailChanges, mailRefundByOperator } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { type Debt, noDebt, postageLeft } from '../orders/money/amounts.ts'
-import { answeringClaims, type Decider } from '../orders/money/claims.ts'
+import { answeringClaims } from '../orders/money/claims.ts'
 import {
   isAllWithdrawn,
   type RefundLabels,
@@ -43,7 +43,7 @@ import {
   type Wanted,
 } from '../orders/money/due.ts'
 import { type Rules, rulesOf } from '../orders/money/versions.ts'
-import type { LineAmount, Remark, SellerOrderRow } from '../orders/tables.ts'
+import type { Decider, LineAmount, Remark, SellerOrderRow } from '../orders/tables.ts'
 import {
   counting,
   keptOf,

@@ -1,4 +1,4 @@
-/** What a refund of an order would come to, in minor units. It follows db-products/orders/money/rules.ts. */
+/** What a refund of an order would come to, in minor units. It follows db-products/orders/money/due.ts. */
 import { divide, sumOf } from '../../common/ledger/shares.ts'
 import { isAllMissing, NEVER_CAME } from '../../common/orders/never-came.ts'
 import {

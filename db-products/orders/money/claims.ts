@@ -7,7 +7,7 @@ import { isAllMissing, neverCame } from '../../../common/orders/never-came.ts'
 import type { ReturnStage } from '../../../common/orders/orders.ts'
 import type { Units } from '../../items/tables.ts'
 import { atMost, minus, plus } from '../../items/units.ts'
-import type { LineAmount, Return, SellerOrderRow } from '../tables.ts'
+import type { Decider, LineAmount, Return, SellerOrderRow } from '../tables.ts'
 import { counting, keptOf, openOf, withoutExemption } from '../units.ts'
 import {
   amountsBy,
@@ -29,8 +29,6 @@ import { isReversing, tooManyRefunds, type Wanted } from './due.ts'
  * `ruled`: the operator has declined it, or paid a part.
  */
 export type Standing = ReturnStage | 'reduced' | 'ruled'
-
-export type Decider = 'seller' | 'operator'
 
 export type Act =
   | `${Decider} ${'accepts' | 'declines' | 'pays a part' | 'pays all'}`

@@ -6,7 +6,8 @@
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
 import type { Units } from '../../items/tables.ts'
-import { type SellerOrderRow } from '../tables.ts'
+import type { SellerOrderRow } from '../tables.ts'
+import { type Debt, takenByBank } from './amounts.ts'
 import { type News, withNews } from './bank.ts'
 import {
   answerClaim,
@@ -19,7 +20,6 @@ import {
 import { amountProblem, dueFor, dueMessage, withDue, withRefund, withRepayment } from './due.ts'
 import { withEarlierCharge, withEarlierSpread } from './older/earlier-amounts.ts'
 import { differentIn030, differentIn040 } from './older/rules.ts'
-import { type Debt, takenByBank } from './amounts.ts'
 
 /** The rules in which releases differ, as they are today. */
 const current = {
