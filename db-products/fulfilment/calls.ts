@@ -3,7 +3,7 @@
  * store's till reports its own deliveries (tills/reports.ts), and cancel.ts has the other way to
  * end.
  */
-import { z } from 'zod'
+import type { z } from 'zod'
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
 import { keptUntilMs } from '../../common/orders/pickups.ts'

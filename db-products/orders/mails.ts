@@ -11,7 +11,7 @@ import { writeMail } from '../../replication/mail/rows.ts'
 import { readDate } from '../../replication/state-machine/date.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { isUnpaid } from './at-pickup.ts'
-import { type Return, type SellerOrderRow } from './tables.ts'
+import type { Return, SellerOrderRow } from './tables.ts'
 import { leftOf } from './money/amounts.ts'
 import { postageOfClaim, stageOf } from './money/claims.ts'
 
