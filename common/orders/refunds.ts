@@ -16,6 +16,9 @@ export const refundKinds = [
 ] as const
 export type RefundKind = (typeof refundKinds)[number]
 
+/** Who can decide a refund. */
+export type Decider = 'seller' | 'operator'
+
 /** Which units of an order a refund means. */
 export const unitSources = ['shipped', 'open'] as const
 export type UnitSource = (typeof unitSources)[number]

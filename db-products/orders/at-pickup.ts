@@ -5,13 +5,14 @@
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { sumOf } from '../../common/ledger/shares.ts'
 import { unitsIn } from '../../common/money.ts'
+import type { Decider } from '../../common/orders/refunds.ts'
 import type { PickupRules } from '../../common/orders/shipping.ts'
 import { counted } from '../../common/plural.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber } from '../../replication/state-machine/counters.ts'
 import type { Units } from '../items/tables.ts'
 import { countOf, unitsBy } from '../items/units.ts'
-import type { Decider, SellerOrderRow } from './tables.ts'
+import type { SellerOrderRow } from './tables.ts'
 
 /** A stored result lacks some columns. */
 type Order = Pick<SellerOrderRow, 'lines'> & Partial<Pick<SellerOrderRow, 'at_pickup' | 'refunds'>>

@@ -136,12 +136,9 @@ export type Return = {
 /** What the buyer has declared, and when. Cancellations and returns carry it out. */
 export type Withdrawal = { readonly lines: readonly Units[]; readonly atMs: number }
 
-/** Who can decide a refund. */
-export type Decider = 'seller' | 'operator'
-
 /** What the seller or the operator has said with a refund. */
 export type Remark = {
-  readonly by: Decider
+  readonly by: 'seller' | 'operator'
   readonly text: string
   readonly atMs: number
 }

@@ -10,7 +10,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { AMOUNT_MAX } from '../../common/money.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
-import type { RefundKind } from '../../common/orders/refunds.ts'
+import type { Decider, RefundKind } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
@@ -43,7 +43,7 @@ import {
   type Wanted,
 } from '../orders/money/due.ts'
 import { type Rules, rulesOf } from '../orders/money/versions.ts'
-import type { Decider, LineAmount, Remark, SellerOrderRow } from '../orders/tables.ts'
+import type { LineAmount, Remark, SellerOrderRow } from '../orders/tables.ts'
 import {
   counting,
   keptOf,

@@ -5,9 +5,10 @@
 import { divide } from '../../../common/ledger/shares.ts'
 import { isAllMissing, neverCame } from '../../../common/orders/never-came.ts'
 import type { ReturnStage } from '../../../common/orders/orders.ts'
+import type { Decider } from '../../../common/orders/refunds.ts'
 import type { Units } from '../../items/tables.ts'
 import { atMost, minus, plus } from '../../items/units.ts'
-import type { Decider, LineAmount, Return, SellerOrderRow } from '../tables.ts'
+import type { LineAmount, Return, SellerOrderRow } from '../tables.ts'
 import { counting, keptOf, openOf, withoutExemption } from '../units.ts'
 import {
   amountsBy,
