@@ -15,8 +15,8 @@ import {
 import { UsageError } from '../../roles/cli/failures.ts'
 import type { ListFlags } from './flags.ts'
 import type { Connection } from './connection.ts'
-import { timeColumn, whoText, wordsColumn } from './columns.ts'
-import { printList, readList, sayMissing } from './print.ts'
+import { timeColumn, whoText, wordsColumn } from '../../office/cli/columns.ts'
+import { printList, readList, sayMissing } from '../../office/cli/print.ts'
 
 const SHORT_ID_LENGTH = 8
 const unreadable = 'It cannot be read, because it was sealed with another CLUSTER_SECRET.'

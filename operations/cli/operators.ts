@@ -11,7 +11,7 @@ import { readNewSecret } from '../../platform/terminal/secrets.ts'
 import { password as rule } from '../../roles/api/fields.ts'
 import { printResult, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
 import type { Connection } from './connection.ts'
-import { printList } from './print.ts'
+import { printList } from '../../office/cli/print.ts'
 
 type PasswordFlags = { readonly passwordFile?: string }
 

@@ -13,8 +13,8 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { figure, moneyColumn, printResult, type ShownColumn, say } from '../../roles/cli/output.ts'
 import type { ListFlags } from './flags.ts'
 import type { Connection } from './connection.ts'
-import * as columns from './columns.ts'
-import { printList, readList, sayLeftOut, sayMissing, section, tableOf } from './print.ts'
+import * as columns from '../../office/cli/columns.ts'
+import { printList, readList, sayLeftOut, sayMissing, section, tableOf } from '../../office/cli/print.ts'
 
 const dayColumns: readonly ShownColumn<OverviewBody['days'][number]>[] = [
   { title: 'day', value: ({ date }) => date },

@@ -2,7 +2,7 @@
 import { recordPartnerPayment } from '../../../office/work/money/statements.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult, say } from '../../../roles/cli/output.ts'
-import { amountIn, moneyText } from '../money/terms.ts'
+import { amountIn, moneyText } from '../../../office/cli/terms.ts'
 import type { Connection } from '../connection.ts'
 
 type PaymentFlags = {

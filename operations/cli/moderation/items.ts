@@ -8,8 +8,8 @@ import { cleanPictures, type UncleanPicture } from '../../../office/work/picture
 import { cleanPicturesOfPages } from '../../../office/work/pictures-of-pages.ts'
 import { describeFields, printResult, shownTime } from '../../../roles/cli/output.ts'
 import type { ListFlags } from '../flags.ts'
-import { hiddenText, itemColumns, reportColumns, sellerText } from '../columns.ts'
-import { printList, readList, section } from '../print.ts'
+import { hiddenText, itemColumns, reportColumns, sellerText } from '../../../office/cli/columns.ts'
+import { printList, readList, section } from '../../../office/cli/print.ts'
 import type { Connection } from '../connection.ts'
 import { noteOf, type ReasonFlags, reasonOf } from './reason.ts'
 

@@ -3,10 +3,10 @@ import { printResult, type ShownColumn, shownTime } from '../../../roles/cli/out
 import type { LookAlikeBody } from '../../../office/api/bodies.ts'
 import { accountNamed, readAccount } from '../../../office/work/accounts.ts'
 import { acceptName, listLookAlikes } from '../../../office/work/look-alikes.ts'
-import { wordsColumn } from '../columns.ts'
+import { wordsColumn } from '../../../office/cli/columns.ts'
 import type { Connection } from '../connection.ts'
 import type { ListFlags } from '../flags.ts'
-import { printList, readList } from '../print.ts'
+import { printList, readList } from '../../../office/cli/print.ts'
 import { noteOf, type ReasonFlags } from './reason.ts'
 
 function nameText({ account, namedAt, mixedScripts }: LookAlikeBody['shop']): string {

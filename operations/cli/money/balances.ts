@@ -20,8 +20,8 @@ import {
 } from '../../../roles/cli/output.ts'
 import { entryColumns, writeCsv } from '../../../seller/cli/money/lists.ts'
 import type { ListFlags } from '../flags.ts'
-import { wordsColumn } from '../columns.ts'
-import { printList, readList, sayMissing, section } from '../print.ts'
+import { wordsColumn } from '../../../office/cli/columns.ts'
+import { printList, readList, sayMissing, section } from '../../../office/cli/print.ts'
 import type { Connection } from '../connection.ts'
 import {
   amountIn,
@@ -31,7 +31,7 @@ import {
   payeeText,
   type SellerFlags,
   sellerIdOf,
-} from './terms.ts'
+} from '../../../office/cli/terms.ts'
 
 const balanceColumns: readonly ShownColumn<ManagedBalanceBody>[] = [
   figure('id', ({ sellerId }) => sellerId),

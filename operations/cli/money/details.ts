@@ -11,7 +11,7 @@ import { describeFields, printResult } from '../../../roles/cli/output.ts'
 import { given } from '../../../roles/server/wire.ts'
 import { describeLegal } from '../../../seller/cli/money/details.ts'
 import type { Connection } from '../connection.ts'
-import { moneyText, payeeText, type SellerFlags, sellerIdOf } from './terms.ts'
+import { moneyText, payeeText, type SellerFlags, sellerIdOf } from '../../../office/cli/terms.ts'
 
 function printRate(connection: Connection, balance: ManagedBalanceBody): void {
   const whose = balance.hasOwnCommission ? 'a rate of their own' : "the marketplace's rate"

@@ -4,10 +4,10 @@ import { counted } from '../../../common/plural.ts'
 import * as work from '../../../office/work/money/going-live.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { moneyColumn, printResult, type ShownColumn, shownTime } from '../../../roles/cli/output.ts'
-import { wordsColumn } from '../columns.ts'
+import { wordsColumn } from '../../../office/cli/columns.ts'
 import type { Connection } from '../connection.ts'
-import { section } from '../print.ts'
-import { moneyText, payeeColumn } from './terms.ts'
+import { section } from '../../../office/cli/print.ts'
+import { moneyText, payeeColumn } from '../../../office/cli/terms.ts'
 
 const unclearColumns: readonly ShownColumn<work.Unclear>[] = [
   { title: 'id', value: ({ id }) => id },

@@ -12,8 +12,8 @@ import { UsageError } from '../../../roles/cli/failures.ts'
 import { describeFields, printResult, say, shownTime } from '../../../roles/cli/output.ts'
 import type { Connection } from '../connection.ts'
 import type { ListFlags } from '../flags.ts'
-import { readList } from '../print.ts'
-import { amountIn, moneyText, payeeText, sellerIdOf } from './terms.ts'
+import { readList } from '../../../office/cli/print.ts'
+import { amountIn, moneyText, payeeText, sellerIdOf } from '../../../office/cli/terms.ts'
 
 export async function list(connection: Connection, flags: ListFlags): Promise<void> {
   const found = await readList(flags, (page) => listLostPayments(connection.call(), page))

@@ -6,7 +6,7 @@ import * as work from '../../../office/work/money/problems.ts'
 import { FailedRefund } from '../../../roles/cli/failures.ts'
 import { describeFields, printResult, say, shownTime } from '../../../roles/cli/output.ts'
 import type { Connection } from '../connection.ts'
-import { moneyText } from './terms.ts'
+import { moneyText } from '../../../office/cli/terms.ts'
 
 export async function list(connection: Connection): Promise<void> {
   const found = await work.awaitPaymentProblems(connection.call())

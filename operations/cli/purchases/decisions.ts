@@ -9,9 +9,9 @@ import type { ManagedOrderBody } from '../../../office/api/bodies.ts'
 import type * as requests from '../../../office/api/order-requests.ts'
 import * as decisions from '../../../office/work/order-decisions.ts'
 import { getOrder, listOrders } from '../../../office/work/orders.ts'
-import { orderColumns } from '../columns.ts'
+import { orderColumns } from '../../../office/cli/columns.ts'
 import type { Connection } from '../connection.ts'
-import { section } from '../print.ts'
+import { section } from '../../../office/cli/print.ts'
 
 const titles = {
   late: 'Late orders',

@@ -9,10 +9,10 @@ import * as work from '../../../../office/work/money/payouts.ts'
 import { UsageError } from '../../../../roles/cli/failures.ts'
 import { moneyColumn, printResult, type ShownColumn, say } from '../../../../roles/cli/output.ts'
 import type { ListFlags } from '../../flags.ts'
-import { timeColumn, wordsColumn } from '../../columns.ts'
-import { printList, readList } from '../../print.ts'
+import { timeColumn, wordsColumn } from '../../../../office/cli/columns.ts'
+import { printList, readList } from '../../../../office/cli/print.ts'
 import type { Connection } from '../../connection.ts'
-import { moneyText, payeeColumn, payeeText, sellerIdOf } from '../terms.ts'
+import { moneyText, payeeColumn, payeeText, sellerIdOf } from '../../../../office/cli/terms.ts'
 import { countText, sayOpen } from './runs.ts'
 
 const payoutColumns: readonly ShownColumn<ManagedPayoutBody>[] = [

@@ -29,10 +29,10 @@ import {
   say,
   shownTime,
 } from '../../../../roles/cli/output.ts'
-import { whoText } from '../../columns.ts'
-import { sayMissing, section } from '../../print.ts'
+import { whoText } from '../../../../office/cli/columns.ts'
+import { sayMissing, section } from '../../../../office/cli/print.ts'
 import type { Connection } from '../../connection.ts'
-import { amountIn, leftOutColumns, moneyText } from '../terms.ts'
+import { amountIn, leftOutColumns, moneyText } from '../../../../office/cli/terms.ts'
 
 function stateOf({ isComplete, isBeforeRestore, counts, total }: RunBody): string {
   if (isBeforeRestore && counts.open.payouts > 0) return 'in doubt since a restore'

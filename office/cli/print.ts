@@ -1,13 +1,13 @@
 /** Prints the lists and the views of the office. */
 import { nextCursorOf, pagesFrom } from '../../common/pages.ts'
-import type { FoundBody } from '../../office/api/bodies.ts'
+import type { FoundBody } from '../api/bodies.ts'
 import { terminalWidth } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { printTable, type ShownColumn, say, withDecimals } from '../../roles/cli/output.ts'
-import type { ListFlags } from './flags.ts'
-import type { Connection } from './connection.ts'
+import type { ListFlags } from '../../operations/cli/flags.ts'
+import type { Connection } from '../../operations/cli/connection.ts'
 
 type ReadPage<Row> = (page: {
   readonly limit: number

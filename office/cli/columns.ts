@@ -2,7 +2,7 @@
  * How the operator's commands show accounts, items, purchases, orders and the audit log as tables.
  */
 import { isGeneratedUsername } from '../../common/office/mail.ts'
-import type * as body from '../../office/api/bodies.ts'
+import type * as body from '../api/bodies.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { orderColumn } from '../../roles/cli/orders/commands.ts'
 import { figure, moneyColumn, type ShownColumn, shownTime } from '../../roles/cli/output.ts'

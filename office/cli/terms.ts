@@ -8,14 +8,14 @@ import {
   isAmount,
   type Money,
   parseAmount,
-} from '../../../common/money.ts'
-import type { AccountNameBody } from '../../../office/api/bodies.ts'
-import type { LeftOutBody } from '../../../office/api/money/bodies.ts'
-import { leftOutTexts } from '../../../office/api/money/words.ts'
-import { accountNamed } from '../../../office/work/accounts.ts'
-import { UsageError } from '../../../roles/cli/failures.ts'
-import { moneyColumn, type ShownColumn } from '../../../roles/cli/output.ts'
-import type { Connection } from '../connection.ts'
+} from '../../common/money.ts'
+import type { AccountNameBody } from '../api/bodies.ts'
+import type { LeftOutBody } from '../api/money/bodies.ts'
+import { leftOutTexts } from '../api/money/words.ts'
+import { accountNamed } from '../work/accounts.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { moneyColumn, type ShownColumn } from '../../roles/cli/output.ts'
+import type { Connection } from '../../operations/cli/connection.ts'
 
 /** With `id`, `seller` is a number. A username may be all digits, so that cannot be guessed. */
 export type SellerFlags = { readonly seller: string; readonly id?: boolean }
