@@ -28,13 +28,16 @@ import { addAfterRestoreCommand, addBackupCommands } from '../operations/cli/bac
 import { addBusinessCommands } from '../operations/cli/businesses/command-line.ts'
 import { addConsortiumCommands } from '../operations/cli/consortium/command-line.ts'
 import { addFeedCommand } from '../operations/cli/feed/command-line.ts'
-import { addModerationCommands } from '../operations/cli/moderation/command-line.ts'
-import { addMoneyCommands } from '../operations/cli/money/command-line.ts'
-import { addOfficeCommands, addRecordCommands } from '../operations/cli/command-line.ts'
-import { addSettingsCommands } from '../operations/cli/settings/command-line.ts'
+import {
+  addModerationCommands,
+  addMoneyCommands,
+  addOfficeCommands,
+  addPurchaseCommands,
+  addRecordCommands,
+  addSettingsCommands,
+} from '../operations/cli/command-line.ts'
 import { addReplaceLedgerCommand, addSettleCommand } from '../operations/settle/command-line.ts'
 import { addStripeCommands } from '../operations/cli/stripe/command-line.ts'
-import { addPurchaseCommands } from '../operations/cli/purchases/command-line.ts'
 import { isPackage, packageRoot } from '../platform/assets.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { write } from '../platform/terminal/style.ts'

@@ -210,4 +210,4 @@ replace(join(root, 'dist/web/third-party-notices.txt'), noticesFor(inPages))
 // What a shell completes. See launcher/completion/all-commands.ts.
 const completion = join(root, 'dist/launcher/completion')
 const { allCommands } = await import(pathToFileURL(join(completion, 'all-commands.js')).href)
-replace(join(completion, 'commands.json'), JSON.stringify(allCommands()))
+replace(join(completion, 'commands.json'), JSON.stringify(await allCommands()))

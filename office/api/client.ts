@@ -9,34 +9,8 @@ import type { PageBody } from '../../roles/api/bodies.ts'
 import { type ClientOptions, createApiClient } from '../../roles/api/http-client.ts'
 import { type TypedCalls, typedCalls } from '../../roles/api/typed-calls.ts'
 import { wholeStatement } from '../../seller/api/statement.ts'
+import type { Operations } from '../operations.ts'
 import type { OperatorSessionBody } from './marketplace-bodies.ts'
-import type * as accounts from './operations/accounts.ts'
-import type * as balances from './operations/balances.ts'
-import type * as items from './operations/items.ts'
-import type * as lock from './operations/lock.ts'
-import type * as lost from './operations/lost-payments.ts'
-import type * as overview from './operations/marketplace.ts'
-import type * as operators from './operations/operators.ts'
-import type * as orders from './operations/orders.ts'
-import type * as partners from './operations/partners.ts'
-import type * as payouts from './operations/payouts.ts'
-import type * as problems from './operations/problems.ts'
-import type * as purchases from './operations/purchases.ts'
-import type * as settings from './operations/settings.ts'
-
-type Operations = typeof accounts &
-  typeof balances &
-  typeof items &
-  typeof lock &
-  typeof lost &
-  typeof overview &
-  typeof operators &
-  typeof orders &
-  typeof partners &
-  typeof payouts &
-  typeof problems &
-  typeof purchases &
-  typeof settings
 
 /** The options of a call that hashes a password, takes many steps, or waits for a partner or Stripe. */
 export const slow = { attemptTimeoutMs: 20_000 } as const
@@ -56,7 +30,7 @@ export type OfficeClient = Pick<TypedCalls<Operations>, 'call'> & {
   /** The office in use. */
   readonly server: string
   /** BAD_CREDENTIALS, RATE_LIMITED, WRONG_TOTP_CODE. After TOTP_REQUIRED, add `totpCode`. */
-  login(body: BodyOf<Operations['login']>): Promise<OperatorSessionBody>
+  login(body: BodyOf<Operations['post /v1/sessions']>): Promise<OperatorSessionBody>
   /** Also succeeds when the session has ended already. */
   logout(): Promise<void>
   /** `next` comes from the page before. */

@@ -2,10 +2,12 @@
  * How the operator's commands show accounts, items, purchases, orders and the audit log as tables.
  */
 import { isGeneratedUsername } from '../../common/office/mail.ts'
-import type * as body from '../api/bodies.ts'
+import type { AccountRole } from '../../common/office/standing.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { orderColumn } from '../../roles/cli/orders/commands.ts'
 import { figure, moneyColumn, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
+import type * as body from '../api/bodies.ts'
+import type { ManagedAccountBody } from '../api/bodies.ts'
 
 /** For words that must be read to their end, such as a reason. */
 export function wordsColumn<Row>(title: string, value: (row: Row) => string): ShownColumn<Row> {
@@ -127,3 +129,17 @@ export const actionColumns: readonly ShownColumn<body.ActionBody>[] = [
   { title: 'concerns', value: ({ account }) => whoText(account), mayDrop: true },
   wordsColumn('note', ({ note }) => note),
 ]
+
+export function erasedWhen(role: AccountRole): string {
+  const balance = role === 'seller' ? ', and their balance is 0' : ''
+  return `as soon as no order of theirs is open${balance}`
+}
+
+export const isBeingDeleted = ({ deletion }: ManagedAccountBody): boolean =>
+  deletion !== null && deletion !== 'done'
+
+export function likenessText({ looksLike }: ManagedAccountBody): string {
+  const { marketplace, shop } = looksLike ?? {}
+  const ofShop = shop && `${shop.name} (seller ${shop.sellerId})`
+  return [marketplace && 'the marketplace', ofShop].filter(Boolean).join(', and ')
+}

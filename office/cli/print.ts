@@ -6,10 +6,11 @@ import { formatTable } from '../../platform/terminal/table.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { printTable, type ShownColumn, say, withDecimals } from '../../roles/cli/output.ts'
-import type { ListFlags } from '../../operations/cli/flags.ts'
-import type { Connection } from '../../operations/cli/connection.ts'
+import type { Connection } from './command.ts'
 
-type ReadPage<Row> = (page: {
+export type ListFlags = { readonly limit: number; readonly cursor?: string }
+
+export type ReadPage<Row> = (page: {
   readonly limit: number
   readonly cursor: string | undefined
 }) => Promise<PageBody<Row>>

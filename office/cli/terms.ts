@@ -1,4 +1,4 @@
-/** How the commands about money read sellers and amounts, and how they write them. */
+/** How the operator's commands read accounts, reasons and amounts, and how they write them. */
 import {
   AMOUNT_MAX,
   commaAdvice,
@@ -9,16 +9,17 @@ import {
   type Money,
   parseAmount,
 } from '../../common/money.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { moneyColumn, type ShownColumn } from '../../roles/cli/output.ts'
 import type { AccountNameBody } from '../api/bodies.ts'
 import type { LeftOutBody } from '../api/money/bodies.ts'
 import { leftOutTexts } from '../api/money/words.ts'
+import type { AccountKey } from '../api/requests.ts'
 import { accountNamed } from '../work/accounts.ts'
-import { UsageError } from '../../roles/cli/failures.ts'
-import { moneyColumn, type ShownColumn } from '../../roles/cli/output.ts'
-import type { Connection } from '../../operations/cli/connection.ts'
+import type { CommandInput, Connection } from './command.ts'
 
 /** With `id`, `seller` is a number. A username may be all digits, so that cannot be guessed. */
-export type SellerFlags = { readonly seller: string; readonly id?: boolean }
+type SellerFlags = { readonly seller: string; readonly id?: boolean }
 
 /** ACCOUNT_NOT_FOUND */
 export async function sellerIdOf(
@@ -55,3 +56,42 @@ export const leftOutColumns: readonly ShownColumn<LeftOutBody>[] = [
   moneyColumn('available', ({ available }) => available),
   { title: 'why', value: ({ why }) => leftOutTexts[why] },
 ]
+
+export const byId = {
+  as: '--id',
+  help: 'the seller is given by number; 0 is the marketplace itself',
+}
+
+export type TypedSeller = { readonly seller: string; readonly byId?: boolean }
+
+/** The `input` of a command about a seller's money. */
+export async function bySeller(
+  { seller, byId = false }: TypedSeller,
+  connection: Connection,
+): Promise<{ readonly id: number }> {
+  return { id: await sellerIdOf(connection, { seller, id: byId }) }
+}
+
+export type TypedAccount = { readonly role: string; readonly username: string }
+
+/** The `input` of a command about an account. */
+export function byUsername(
+  { role, username }: TypedAccount,
+  connection: Connection,
+): Promise<AccountKey> {
+  return accountNamed(connection.call(), { role, username })
+}
+
+/** `--reason` is an operation's `reason` if the owner sees it, and its `note` if only operators do. */
+export const reasonFlag = (help: string): CommandInput => ({
+  as: '--reason <text>',
+  label: '--reason',
+  help,
+})
+
+export const noteFlag = reasonFlag('why; only for the record')
+
+export const referenceHelp = "the bank's reference; the seller sees it"
+
+/** The last argument of a command that writes CSV. */
+export const fileArgument = { help: 'where to write it', default: '-' }

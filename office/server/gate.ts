@@ -5,11 +5,11 @@ import { unlessOutage, unlessUpgrading } from '../../common/deadline.ts'
 import { requestIdOf } from '../../platform/http/request-id.ts'
 import { bearerToken, tokenHash } from '../../roles/server/sessions.ts'
 import type { OperatorBody } from '../api/marketplace-bodies.ts'
-import { login } from '../api/operations/operators.ts'
 import type { Office } from '../work/office.ts'
 import { operatorIn } from '../work/operators.ts'
+import { login } from './operators.ts'
 
-type Session = { readonly operator: OperatorBody; readonly tokenHash: Buffer }
+export type Session = { readonly operator: OperatorBody; readonly tokenHash: Buffer }
 
 const TIMEOUT_MS = 6_000
 

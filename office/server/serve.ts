@@ -11,8 +11,8 @@ import { settingLimits } from '../../common/office/settings.ts'
 import { readCredentials } from '../../platform/config.ts'
 import { createApi } from '../../platform/http/api.ts'
 import { createHttpApp, type HttpAppOptions } from '../../platform/http/app.ts'
-import { type ListenAddress, listenHttp } from '../../platform/http/listen.ts'
 import { hostReached } from '../../platform/http/listen-address.ts'
+import { type ListenAddress, listenHttp } from '../../platform/http/listen.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
@@ -20,30 +20,22 @@ import { askPaymentMode } from '../../roles/server/payment-mode.ts'
 import { groupsReadiness } from '../../roles/server/readiness.ts'
 import { createSettings } from '../../roles/server/settings.ts'
 import { BANK_FILE_MAX_BYTES } from '../api/money/words.ts'
-import { enterBankFile } from '../api/operations/lock.ts'
-import { changeFrontPage, setLegalPage, setLogo } from '../api/operations/settings.ts'
 import type { OfficeConfig } from '../config.ts'
+import { changeFrontPage, setLogo } from '../work/front-page.ts'
+import { setLegalPage } from '../work/legal-pages.ts'
+import { enterBankFile } from '../work/money/lock.ts'
 import { commandLineCall, type Office, type OfficeCall, openOffice } from '../work/office.ts'
 import { syncSetupRule } from '../work/setup-rule.ts'
 import { syncStandings } from '../work/standing.ts'
-import { addAccountRoutes } from './accounts.ts'
 import { gate } from './gate.ts'
-import { addItemRoutes } from './items.ts'
-import { addOverviewRoutes } from './marketplace.ts'
-import { addBalanceRoutes } from './money/balances.ts'
-import { addLockRoutes } from './money/lock.ts'
-import { addPayoutRoutes } from './money/payouts.ts'
-import { addLostPaymentRoutes } from './money/lost-payments.ts'
-import { addProblemRoutes } from './money/problems.ts'
-import { addOperatorRoutes } from './operators.ts'
-import { addPartnerRoutes, type OwnPlace } from './partners.ts'
-import { addPurchaseRoutes } from './purchases.ts'
+import { addLogin } from './operators.ts'
+import { createPasswordCheck } from './password-check.ts'
 import { watchRealMoney } from './real-money.ts'
-import { routesOf } from './routes.ts'
-import { addSettingsRoutes } from './settings.ts'
+import { addRoutes } from './routes.ts'
 import { officeOrigins, serveSite } from './site.ts'
+import type { OwnPlace } from './visit.ts'
 
-export type OfficeOptions = OwnPlace & {
+type OfficeOptions = OwnPlace & {
   readonly config: OfficeConfig
   readonly logger: Logger
   /** One of `config.officeServers`, or else one on loopback. Port 0: any. */
@@ -145,26 +137,21 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
       next()
     })
     const api = createApi(app, { title: 'Agora for operators', version: '1', description })
-    const routes = routesOf(api, office, hasRealMoney)
-    addOperatorRoutes(api, routes, office, hasRealMoney)
-    addOverviewRoutes(routes, ({ host }) => {
-      // The cluster page listens at the same further address.
-      const reached = hostReached(address.alsoAt, host) ?? '127.0.0.1'
-      return clusterPage()?.replace(
-        '//127.0.0.1:',
-        `//${isIPv6(reached) ? `[${reached}]` : reached}:`,
-      )
+    const checkPassword = createPasswordCheck(office)
+    addLogin(api, office, checkPassword)
+    addRoutes(api, office, {
+      ...options,
+      checkPassword,
+      hasRealMoney,
+      clusterPage({ host }) {
+        // The cluster page listens at the same further address.
+        const reached = hostReached(address.alsoAt, host) ?? '127.0.0.1'
+        return clusterPage()?.replace(
+          '//127.0.0.1:',
+          `//${isIPv6(reached) ? `[${reached}]` : reached}:`,
+        )
+      },
     })
-    addAccountRoutes(routes)
-    addItemRoutes(routes)
-    addPurchaseRoutes(routes)
-    addBalanceRoutes(routes)
-    addPayoutRoutes(routes)
-    addLockRoutes(routes)
-    addProblemRoutes(routes)
-    addLostPaymentRoutes(routes)
-    addSettingsRoutes(routes)
-    addPartnerRoutes(routes, options)
     api.serveDocs()
     serveSite(app, office, { settings, hasRealMoney })
   })

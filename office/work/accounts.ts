@@ -1,4 +1,5 @@
 /** The accounts of sellers and buyers, as operators see them. */
+import type { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { formerUsernameKeys, usernameKey } from '../../common/unicode.ts'
@@ -7,7 +8,7 @@ import type { PageBody } from '../../roles/api/bodies.ts'
 import { timeOf } from '../../roles/server/wire.ts'
 import type { ManagedAccountBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
-import { finishing, withAuditLog } from './audit-log.ts'
+import type { AccountKey } from '../api/requests.ts'
 import { keyMessage, nameInOffice, wireRoles } from './names.ts'
 import { checked, type OfficeCall, pageOf } from './office.ts'
 
@@ -33,38 +34,21 @@ export function managedAccountBody(managed: ManagedAccount__Output): ManagedAcco
 }
 
 /** ACCOUNT_NOT_FOUND */
-export async function readAccount(
-  call: OfficeCall,
-  key: requests.AccountKey,
-): Promise<ManagedAccountBody> {
-  const request = { context: {}, account: keyMessage(checked(requests.accountKey, key)) }
+export async function readAccount(call: OfficeCall, key: AccountKey): Promise<ManagedAccountBody> {
+  const request = { context: {}, account: keyMessage(key) }
   return managedAccountBody(
     await call.office.customers.getManagedAccount(request, call.withDeadline()),
   )
 }
 
-/** Gives a stolen account back to a former address. ACCOUNT_NOT_FOUND, ILLEGAL_TRANSITION. */
-export async function recoverAccount(
-  call: OfficeCall,
-  given: requests.AccountKey,
-  request: requests.RecoveryRequest,
-): Promise<ManagedAccountBody> {
-  const account = checked(requests.accountKey, given)
-  const { email } = checked(requests.recovery, request)
-  const entry = { action: 'recover account', subject: `${account.role} ${account.id}`, account }
-  await withAuditLog(call, entry, ({ context }) => {
-    const fields = { context: context('recover'), account: keyMessage(account), email }
-    return call.office.customers.recoverAccount(fields, call.withDeadline())
-  })
-  return await finishing('The account is recovered.', () => readAccount(call, account))
-}
+const accountByName = requests.operatorKey.extend({ role: requests.role })
 
 /** For the command line, where people name accounts by their usernames. ACCOUNT_NOT_FOUND. */
 export async function accountNamed(
   call: OfficeCall,
   given: { readonly role: string; readonly username: string },
-): Promise<requests.AccountKey> {
-  const { role, username } = checked(requests.accountByName, given)
+): Promise<AccountKey> {
+  const { role, username } = checked(accountByName, given)
   for (const key of [usernameKey(username), ...formerUsernameKeys(username)]) {
     const request = { context: {}, role: wireRoles[role], usernameKey: key }
     const { account } = await call.office.customers.getCredentials(request, call.withDeadline())
@@ -76,11 +60,10 @@ export async function accountNamed(
 const wireLists = { all: 'ALL_ACCOUNTS', unapproved: 'UNAPPROVED', suspended: 'SUSPENDED' } as const
 
 /** Newest first. */
-export async function listAccounts(
+export async function readAccountPage(
   call: OfficeCall,
-  given: requests.AccountsQuery,
+  query: z.output<typeof requests.accounts>,
 ): Promise<PageBody<ManagedAccountBody>> {
-  const query = checked(requests.accounts, given)
   const { role, which, cursor = '', limit } = query
   const request = { context: {}, role: wireRoles[role], which: wireLists[which], cursor, limit }
   const { accounts, nextCursor } = await call.office.customers.findAccounts(

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { silent } from '../../platform/testing/log.ts'
 import { commandLineCall, type Office } from './office.ts'
-import { automaticOperator, finishing, listActions, withAuditLog } from './audit-log.ts'
+import { automaticOperator, finishing, withAuditLog } from './audit-log.ts'
+import { listActions } from './actions.ts'
 
 const entry = { action: 'hide item', subject: 'item 3-1' }
 const refusal = new AppError('ITEM_NOT_FOUND')
@@ -95,7 +96,7 @@ it('the list of actions pages past any number of automatic entries', async () =>
   const call = commandLineCall({ customers, logger: silent } as unknown as Office)
   const pages: number[][] = []
   for (let cursor: string | null | undefined; cursor !== null;) {
-    const page = await listActions(call, { limit: 2, ...(cursor && { cursor }) })
+    const page = await listActions.perform(call, { limit: 2, ...(cursor && { cursor }) })
     pages.push(page.items.map(({ serial }) => serial))
     cursor = page.next && new URL(page.next, 'http://office').searchParams.get('cursor')
   }

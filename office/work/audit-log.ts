@@ -1,13 +1,10 @@
 /** The audit log: who did what. Every action is in it before it begins (decision 0051). */
 import { AppError, isRetryable, messageOf } from '../../common/errors.ts'
 import type { Action__Output } from '../../db-customers/api.ts'
-import type { PageBody } from '../../roles/api/bodies.ts'
-import { unkeyedContext, type WriteContext, writeContext } from '../../roles/server/groups.ts'
-import { timeOf } from '../../roles/server/wire.ts'
-import type { ActionBody } from '../api/bodies.ts'
-import * as requests from '../api/requests.ts'
-import { keyIn, keyMessage, lookUpNames } from './names.ts'
-import { checked, type OfficeCall, pageOf } from './office.ts'
+import { unkeyedContext, writeContext, type WriteContext } from '../../roles/server/groups.ts'
+import type { AccountKey } from '../api/requests.ts'
+import { keyMessage } from './names.ts'
+import type { OfficeCall } from './office.ts'
 
 export type Entry = {
   /** Such as `hide item`. */
@@ -17,7 +14,7 @@ export type Entry = {
   /** The operator's words. */
   readonly note?: string
   /** Whom it concerns. The note is erased with this account. */
-  readonly account?: requests.AccountKey | undefined
+  readonly account?: AccountKey | undefined
 }
 
 export type Begun = {
@@ -38,9 +35,6 @@ export const automaticOperator = '(automatic)'
 /** How often a request can be refused and repeated, and still find the entry of its last try. */
 const ROUNDS_MAX = 10
 const END_TIMEOUT_MS = 2_000
-const ROWS_AT_ONCE = 100
-/** For one page of the list. It covers half a year of hourly backups, and then ends early. */
-const CALLS_MAX = 50
 
 /**
  * Records the entry, does the work, and marks the entry as done. If the work is refused, the entry
@@ -128,52 +122,4 @@ async function end(call: OfficeCall, stored: Action__Output, isDone: boolean): P
   await customers
     .endAction({ context: unkeyedContext(), serial, isDone }, { deadline })
     .catch((error) => logger.warn({ serial, reason: messageOf(error) }, 'an action stays open'))
-}
-
-/** Newest first. */
-export async function listActions(
-  call: OfficeCall,
-  given: requests.ActionsQuery = {},
-): Promise<PageBody<ActionBody> & { readonly items: ActionBody[] }> {
-  const query = checked(requests.actions, given)
-  const { role, accountId: id, cursor = '', limit } = query
-  const account = role && id ? keyMessage({ role, id }) : null
-  const { actions, nextCursor } = await actionsOfPeople(call, { account, cursor, limit })
-  const nameOf = await lookUpNames(
-    call,
-    actions.map((one) => keyIn(one.account)),
-  )
-  const items = actions.map(({ atMs, operator, account, ...rest }) => ({
-    ...rest,
-    at: timeOf(atMs),
-    operator: operator || null,
-    account: nameOf(keyIn(account)),
-  }))
-  return pageOf(items, '/v1/actions', query, nextCursor)
-}
-
-type Wanted = {
-  readonly account: Action__Output['account']
-  readonly cursor: string
-  readonly limit: number
-}
-
-async function actionsOfPeople(
-  call: OfficeCall,
-  { account, cursor: first, limit }: Wanted,
-): Promise<{ readonly actions: readonly Action__Output[]; readonly nextCursor: string }> {
-  const found: Action__Output[] = []
-  for (let cursor = first, calls = 1; ; calls += 1) {
-    const request = { context: {}, account, cursor, limit: ROWS_AT_ONCE }
-    const { actions, nextCursor } = await call.office.customers.listActions(
-      request,
-      call.withDeadline(),
-    )
-    found.push(...actions.filter(({ operator }) => operator !== automaticOperator))
-    if (found.length > limit) {
-      return { actions: found.slice(0, limit), nextCursor: String(found[limit - 1]?.serial) }
-    }
-    if (nextCursor === '' || calls === CALLS_MAX) return { actions: found, nextCursor }
-    cursor = nextCursor
-  }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { AppError, awaitsUpgrade } from '../../common/errors.ts'
-import { find } from './find.ts'
+import { findAnything } from './find.ts'
 import { commandLineCall, type Office } from './office.ts'
 
 const ada = { role: 'BUYER', id: 7, username: 'ada', name: 'Ada', createdAtMs: 0 }
@@ -18,7 +18,7 @@ function search(searchAccounts: unknown, ...searchesOfGroups: readonly unknown[]
   }
   const productGroups = searchesOfGroups.map((searchManagedOrders) => ({ searchManagedOrders }))
   const office = { customers, productGroups, products: { search: nothing } }
-  return find(commandLineCall(office as unknown as Office), 'ada')
+  return findAnything(commandLineCall(office as unknown as Office), 'ada')
 }
 
 it('finds usernames while the groups await their upgrade, and says what waits', async () => {

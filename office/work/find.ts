@@ -1,20 +1,20 @@
-/** Finds whatever one text may name, and all that belongs to an account. */
-import { parseItemId, parsePurchaseId } from '../../common/ids.ts'
+/** Finds whatever one text may name. */
+import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
-import { readWholeShopBody } from '../../roles/server/shops.ts'
-import type { AccountDetailBody, FoundBody, ManagedItemBody } from '../api/bodies.ts'
-import * as requests from '../api/requests.ts'
-import { readAccount } from './accounts.ts'
+import { parseItemId, parsePurchaseId } from '../../common/ids.ts'
+import { formText } from '../../roles/api/order-fields.ts'
+import { found, type FoundBody, type ManagedItemBody } from '../api/bodies.ts'
+import type { Connection } from '../cli/command.ts'
 import { findAccounts, findParcels, FOUND_MAX, type Search, withoutRepeats } from './callers.ts'
-import { itemBodies, listItems, readItem } from './items.ts'
+import { operationsOf } from './define.ts'
+import { itemBodies, readItem } from './items.ts'
+import { markApplicants } from './look-alikes.ts'
 import { subjectOf } from './names.ts'
-import { checked, type OfficeCall, Parts, unlessNotFound } from './office.ts'
-import { getOrder, listOrders } from './orders.ts'
-import { listPurchases, purchaseBody, readPurchase } from './purchases.ts'
-import { listActions } from './audit-log.ts'
+import { type OfficeCall, Parts, unlessNotFound } from './office.ts'
+import { getOrder } from './orders.ts'
+import { purchaseBody, readPurchase } from './purchases.ts'
 
-/** Of each kind. */
-const limit = FOUND_MAX
+const define = operationsOf('Overview and mail')
 
 const listOf = <One>(one: One | undefined): One[] => (one === undefined ? [] : [one])
 
@@ -22,8 +22,7 @@ const listOf = <One>(one: One | undefined): One[] => (one === undefined ? [] : [
 const goods = 'Items and orders'
 
 /** By an id, the words of an item on sale, or what a caller can say (callers.ts). */
-export async function find(call: OfficeCall, given: string): Promise<FoundBody> {
-  const { text } = checked(requests.search, { text: given })
+export async function findAnything(call: OfficeCall, text: string): Promise<FoundBody> {
   const [, digits] = /^#?([1-9]\d{0,14})$/.exec(text) ?? []
   const number = digits === undefined ? undefined : Number(digits)
   const parts = new Parts(call)
@@ -35,7 +34,7 @@ export async function find(call: OfficeCall, given: string): Promise<FoundBody> 
     parsePurchaseId(text) && readPurchase(call, text).catch(unlessNotFound),
     number === undefined
       ? undefined
-      : parts.read(goods, (part) => getOrder(part, number).catch(unlessNotFound)),
+      : parts.read(goods, (part) => getOrder.perform(part, { id: number }).catch(unlessNotFound)),
   ])
   const waiting = 'Names, pickup codes and tracking numbers are found once the upgrade is done.'
   return {
@@ -56,7 +55,7 @@ async function findItems(
   if (parseItemId(text) !== undefined) {
     return itemBodies(call, listOf(await readItem(call, text).catch(unlessNotFound)))
   }
-  const request = { context: {}, keywords: [text], limit }
+  const request = { context: {}, keywords: [text], limit: FOUND_MAX }
   const found = await call.office.products
     .search(request, call.withDeadline())
     .catch((error: unknown) => {
@@ -68,31 +67,21 @@ async function findItems(
   return itemBodies(call, found?.items ?? [])
 }
 
-/** ACCOUNT_NOT_FOUND */
-export async function getAccount(
-  call: OfficeCall,
-  key: requests.AccountKey,
-): Promise<AccountDetailBody> {
-  const account = await readAccount(call, key)
-  const { role, id } = account
-  const isSeller = role === 'seller'
-  const own = { ...(isSeller ? { sellerId: id } : { buyerId: id }), limit }
-  const none = { items: [], next: null }
-  const parts = new Parts(call)
-  const [purchases, items = none, orders = none, actions, shop] = await Promise.all([
-    isSeller ? none : listPurchases(call, own),
-    isSeller ? parts.read('Its items', (part) => listItems(part, own)) : none,
-    parts.read('Its orders', (part) => listOrders(part, own)),
-    listActions(call, { role, accountId: id, limit }),
-    isSeller && readWholeShopBody(call.office.customers, account, call.withDeadline().deadline),
-  ])
-  return {
-    account,
-    ...(shop && { shop }),
-    purchases,
-    items,
-    orders,
-    actions,
-    missing: parts.missing,
-  }
+export const find = define({
+  route: 'GET /v1/search',
+  summary: 'Find accounts, items, a purchase or orders',
+  description:
+    'By an id, the start of a name, a username or an email address, a pickup code, a tracking ' +
+    'number, or the words of an item that is on sale. It finds no account that was erased.',
+  query: z.strictObject({ text: formText([1, 254], 'ada') }),
+  answer: found,
+  async run(call, { text }) {
+    const all = await findAnything(call, text)
+    return { ...all, accounts: await markApplicants(call, all.accounts) }
+  },
+})
+
+/** For the command line, which does not mark look-alikes. */
+export function findTyped(connection: Connection, text: string): Promise<FoundBody> {
+  return findAnything(connection.call(), find.validate({ text }).text)
 }

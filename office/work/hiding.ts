@@ -1,32 +1,74 @@
 /** Takes items off sale, brings them back, and closes what buyers have reported about them. */
+import { z } from 'zod'
+import { plural } from '../../common/plural.ts'
 import type { Item__Output } from '../../db-products/api.ts'
-import type { ItemsChangedBody, ReportsDismissedBody } from '../api/bodies.ts'
+import { itemsChanged, type ItemsChangedBody, reportsDismissed } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
+import { noteFlag, reasonFlag } from '../cli/terms.ts'
+import { type Begun, finishing, withAuditLog } from './audit-log.ts'
+import { operationsOf } from './define.ts'
 import { itemBodies, readItem } from './items.ts'
 import { sellerOf } from './names.ts'
-import { checked, type OfficeCall, unlessNotFound } from './office.ts'
-import { type Begun, finishing, withAuditLog } from './audit-log.ts'
+import { type OfficeCall, unlessNotFound } from './office.ts'
+
+const define = operationsOf('Items and reports')
 
 type Change = { readonly isHidden: boolean; readonly note: string; readonly wholeListing: boolean }
 
-/** Also closes its reports. Its seller sees the reason. */
-export async function hideItem(
-  call: OfficeCall,
-  id: string,
-  request: requests.HidingRequest,
-): Promise<ItemsChangedBody> {
-  const { reason, wholeListing } = checked(requests.hiding, request)
-  return await setHidden(call, id, { isHidden: true, note: reason, wholeListing })
-}
+const wholeListing = requests.flag.default(false).meta({ description: 'Also its other variants.' })
+
+const reportsText = (count: number): string => `${count} ${plural(count, 'report')}`
+
+export const hideItem = define({
+  route: 'POST /v1/items/{id}/hide',
+  summary: 'Take an item off sale, and close its reports. Its seller sees the reason',
+  params: requests.itemKey,
+  body: z.strictObject({ reason: requests.reason, wholeListing }),
+  answer: itemsChanged,
+  problems: ['ITEM_NOT_FOUND'],
+  harmless: true,
+  run: (call, { id, reason, wholeListing }) =>
+    setHidden(call, id, { isHidden: true, note: reason, wholeListing }),
+  command: {
+    name: 'hide',
+    description: 'take an item off sale, and close its reports',
+    arguments: { id: '' },
+    flags: {
+      reason: reasonFlag('why; its seller sees it'),
+      wholeListing: 'also its other variants',
+    },
+    print(changed) {
+      const { reportsClosed } = changed
+      const closed = reportsClosed === 0 ? '' : ` That closes ${reportsText(reportsClosed)}.`
+      return `${idsText(changed)} hidden.${closed}`
+    },
+  },
+})
 
 /** It stays off sale while its seller is suspended. */
-export async function unhideItem(
-  call: OfficeCall,
-  id: string,
-  request: requests.UnhidingRequest = {},
-): Promise<ItemsChangedBody> {
-  return await setHidden(call, id, { ...checked(requests.unhiding, request), isHidden: false })
-}
+export const unhideItem = define({
+  route: 'POST /v1/items/{id}/unhide',
+  summary: 'Bring a hidden item back',
+  params: requests.itemKey,
+  body: z.strictObject({ note: requests.note, wholeListing }),
+  answer: itemsChanged,
+  problems: ['ITEM_NOT_FOUND'],
+  harmless: true,
+  run: (call, { id, ...change }) => setHidden(call, id, { ...change, isHidden: false }),
+  command: {
+    name: 'unhide',
+    description: 'bring a hidden item back as it was',
+    arguments: { id: '' },
+    flags: { note: noteFlag, wholeListing: 'also its other variants' },
+    print(changed) {
+      const isOffSale = changed.items.some(({ hidden }) => hidden?.by === 'seller')
+      const still = isOffSale
+        ? ', but not on sale: the seller is suspended, has left, or lacks the required setup'
+        : ''
+      return `${idsText(changed)} no longer hidden${still}.`
+    },
+  },
+})
 
 async function setHidden(call: OfficeCall, id: string, change: Change): Promise<ItemsChangedBody> {
   const { isHidden, note, wholeListing } = change
@@ -77,18 +119,32 @@ async function closeReports(
 }
 
 /** All those of the item, even if a restore has lost the item itself. */
-export async function dismissReports(
-  call: OfficeCall,
-  id: string,
-  request: requests.NoteRequest = {},
-): Promise<ReportsDismissedBody> {
-  const { note } = checked(requests.withNote, request)
-  const item = await readItem(call, id).catch((error) => unlessReported(call, id, error))
-  const account = item && sellerOf(item)
-  const entry = { action: 'dismiss reports', subject: `item ${id}`, note, account }
-  const reportsClosed = await withAuditLog(call, entry, (begun) => closeReports(call, begun, [id]))
-  return { reportsClosed }
-}
+export const dismissReports = define({
+  route: 'POST /v1/items/{id}/dismiss-reports',
+  summary: 'Close the reports of an item, and leave it on sale',
+  params: requests.itemKey,
+  body: requests.withNote,
+  answer: reportsDismissed,
+  problems: ['ITEM_NOT_FOUND'],
+  harmless: true,
+  async run(call, { id, note }) {
+    const item = await readItem(call, id).catch((error) => unlessReported(call, id, error))
+    const account = item && sellerOf(item)
+    const entry = { action: 'dismiss reports', subject: `item ${id}`, note, account }
+    const reportsClosed = await withAuditLog(call, entry, (begun) =>
+      closeReports(call, begun, [id]),
+    )
+    return { reportsClosed }
+  },
+  command: {
+    name: 'dismiss',
+    description: 'close the reports of an item, and leave it on sale',
+    arguments: { id: '' },
+    flags: { note: noteFlag },
+    print: ({ reportsClosed }, _, { id }) =>
+      `Dismissed ${reportsText(reportsClosed)} of item ${id}.`,
+  },
+})
 
 async function unlessReported(
   call: OfficeCall,
@@ -100,4 +156,9 @@ async function unlessReported(
   const { reports } = await call.office.customers.listItemReports(request, call.withDeadline())
   if (reports.length === 0) throw error
   return undefined
+}
+
+function idsText({ items }: ItemsChangedBody): string {
+  const ids = items.map(({ id }) => id).join(', ')
+  return items.length === 1 ? `Item ${ids} is` : `The items ${ids} are`
 }

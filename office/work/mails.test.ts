@@ -31,6 +31,6 @@ it('an email that is sent again has every field of its cause [Z3]', async () => 
     resendMail: async (request: { cause: unknown }) => requests.push(request),
   }
   const office = { config, customers, logger: silent } as unknown as Office
-  await resendMail(commandLineCall(office), { messageId })
+  await resendMail.perform(commandLineCall(office), { messageId })
   expect(requests.map((request) => request.cause)).toEqual([cause])
 })

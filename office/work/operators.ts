@@ -3,12 +3,18 @@ import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { usernameKey } from '../../common/unicode.ts'
 import type { Operator__Output } from '../../db-customers/api.ts'
-import type { PageBody } from '../../roles/api/bodies.ts'
+import { page } from '../../roles/api/bodies.ts'
+import { type ShownColumn, shownTime } from '../../roles/cli/output.ts'
 import { given, timeOf } from '../../roles/server/wire.ts'
-import type { OperatorBody } from '../api/marketplace-bodies.ts'
+import { operator, type OperatorBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
+import type { LoginRequest } from '../api/requests.ts'
+import { printList } from '../cli/print.ts'
+import { type Entry, wasBegun, withAuditLog } from './audit-log.ts'
+import { operationsOf } from './define.ts'
 import { checked, type OfficeCall } from './office.ts'
-import { type Entry, withAuditLog, wasBegun } from './audit-log.ts'
+
+const define = operationsOf('Operators')
 
 export function operatorIn(reply: { readonly operator: Operator__Output | null }): OperatorBody {
   assert(reply.operator !== null, 'a reply about an operator contains it')
@@ -16,25 +22,44 @@ export function operatorIn(reply: { readonly operator: Operator__Output | null }
   return { username, createdAt: timeOf(createdAtMs), hasTotp }
 }
 
-/** All of them, by username. */
-export async function listOperators(call: OfficeCall): Promise<PageBody<OperatorBody>> {
-  const { operators } = await call.office.customers.listOperators(
-    { context: {} },
-    call.withDeadline(),
-  )
-  return { items: operators.map((operator) => operatorIn({ operator })), next: null }
-}
+const columns: readonly ShownColumn<OperatorBody>[] = [
+  { title: 'operator', value: ({ username }) => username },
+  { title: 'since', value: ({ createdAt }) => shownTime(createdAt) },
+  { title: 'one-time codes', value: ({ hasTotp }) => (hasTotp ? 'on' : 'off') },
+]
 
-async function credentialsOf({ office, operator }: OfficeCall, request: requests.LoginRequest) {
+/** All of them, by username. */
+export const listOperators = define({
+  route: 'GET /v1/operators',
+  summary: 'List the operators',
+  answer: page(operator),
+  async run(call) {
+    const { operators } = await call.office.customers.listOperators(
+      { context: {} },
+      call.withDeadline(),
+    )
+    return { items: operators.map((operator) => operatorIn({ operator })), next: null }
+  },
+  command: {
+    name: 'list',
+    description: 'list the operators, and who has one-time codes',
+    print({ items }, connection) {
+      const whenEmpty = 'There is no operator yet. To make one: ./agora operators add NAME'
+      printList(connection, { items, cursor: null }, columns, whenEmpty)
+    },
+  },
+})
+
+async function credentialsOf({ office, operator }: OfficeCall, request: LoginRequest) {
   const { username, password } = checked(requests.newOperator, request)
   const passwordHash = await (await office.passwords()).hash(password, operator)
   return { username, usernameKey: usernameKey(username), passwordHash }
 }
 
 /** USERNAME_TAKEN */
-export async function addOperator(
+export async function createOperator(
   call: OfficeCall,
-  request: requests.LoginRequest,
+  request: LoginRequest,
 ): Promise<OperatorBody> {
   const credentials = await credentialsOf(call, request)
   const entry = { action: 'add operator', subject: `operator ${credentials.username}` }
@@ -62,7 +87,7 @@ export function repeatsPasswordChange(call: OfficeCall): Promise<boolean> {
  */
 export async function setOperatorPassword(
   call: OfficeCall,
-  request: requests.LoginRequest,
+  request: LoginRequest,
   tokenHash?: Buffer,
 ): Promise<OperatorBody> {
   const { username, ...credentials } = await credentialsOf(call, request)
@@ -73,17 +98,30 @@ export async function setOperatorPassword(
   return operatorIn(changed)
 }
 
-/** Ends the operator's sessions. ACCOUNT_NOT_FOUND; FORBIDDEN for oneself. */
-export async function removeOperator(call: OfficeCall, name: string): Promise<OperatorBody> {
-  const { username } = checked(requests.operatorKey, { username: name })
-  const key = usernameKey(username)
-  if (key === usernameKey(call.operator)) {
-    throw new AppError('FORBIDDEN', { message: 'You cannot remove yourself. Another operator can' })
-  }
-  const entry = { action: 'remove operator', subject: `operator ${username}` }
-  const removed = await withAuditLog(call, entry, ({ context }) => {
-    const removal = { context: context('remove'), usernameKey: key }
-    return call.office.customers.removeOperator(removal, call.withDeadline())
-  })
-  return operatorIn(removed)
-}
+export const removeOperator = define({
+  route: 'DELETE /v1/operators/{username}',
+  summary: 'Remove another operator, whose sessions end',
+  params: requests.operatorKey,
+  answer: operator,
+  problems: ['ACCOUNT_NOT_FOUND', 'FORBIDDEN'],
+  async run(call, { username }) {
+    const key = usernameKey(username)
+    if (key === usernameKey(call.operator)) {
+      throw new AppError('FORBIDDEN', {
+        message: 'You cannot remove yourself. Another operator can',
+      })
+    }
+    const entry = { action: 'remove operator', subject: `operator ${username}` }
+    const removed = await withAuditLog(call, entry, ({ context }) => {
+      const removal = { context: context('remove'), usernameKey: key }
+      return call.office.customers.removeOperator(removal, call.withDeadline())
+    })
+    return operatorIn(removed)
+  },
+  command: {
+    name: 'remove',
+    description: 'remove an operator, and end their logins',
+    arguments: { username: '' },
+    print: ({ username }) => `${username} is no longer an operator.`,
+  },
+})

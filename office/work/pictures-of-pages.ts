@@ -6,9 +6,9 @@ import { AppError } from '../../common/errors.ts'
 import { pagesOf } from '../../common/pages.ts'
 import { logoPath } from '../../roles/server/settings.ts'
 import { withAuditLog } from './audit-log.ts'
+import { changeFrontPage, setLogo } from './front-page.ts'
 import type { OfficeCall } from './office.ts'
 import { type Options, type Picture, stripped, type UncleanPicture } from './pictures.ts'
-import { changeFrontPage, setLogo } from './settings.ts'
 
 /**
  * Resolves with what it has replaced, or would replace in a dry run. It can be repeated. Each of its
@@ -29,11 +29,15 @@ async function cleanSettings(
   const { customers } = call.office
   const { logoHash, frontPage } = await customers.getSettings({ context: {} }, call.withDeadline())
   const places = [
-    { kind: 'logo', hash: logoHash, set: (base64: string) => setLogo(newCall(), base64) },
+    {
+      kind: 'logo',
+      hash: logoHash,
+      set: (base64: string) => setLogo.perform(newCall(), { base64 }),
+    },
     {
       kind: 'frontPage',
       hash: frontPage?.pictureHash ?? '',
-      set: (picture: string) => changeFrontPage(newCall(), { picture }),
+      set: (picture: string) => changeFrontPage.perform(newCall(), { picture }),
     },
   ] as const
   const unclean: UncleanPicture[] = []

@@ -1,48 +1,57 @@
 /** An operator's refund of all or part of a purchase. A buyer server drives it once it is open. */
 import { createHash } from 'node:crypto'
-import type { Purchase } from '../../purchases/ports.ts'
+import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { unitsIn } from '../../common/money.ts'
 import { plural } from '../../common/plural.ts'
-import type { RefundBody } from '../../roles/api/bodies.ts'
+import type { Purchase } from '../../purchases/ports.ts'
+import { refund as refundAnswer } from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
 import { findRefund } from '../../roles/server/refunds.ts'
 import { refundBody } from '../../roles/server/wire.ts'
 import * as requests from '../api/requests.ts'
 import { withAuditLog } from './audit-log.ts'
+import { operationsOf } from './define.ts'
 import { buyerOf } from './names.ts'
-import { checked, type OfficeCall } from './office.ts'
 import { readPurchase } from './purchases.ts'
 import { refundInParts, type Wanted } from './refund-parts.ts'
 import { refuseRepeat, unitsNote } from './repeated-refund.ts'
 
-/** Without lines and postage: all that is left. PURCHASE_NOT_FOUND, NOT_REFUNDABLE, ALREADY_REFUNDED. */
-export async function refund(
-  call: OfficeCall,
-  purchaseId: string,
-  request: requests.RefundRequest = {},
-): Promise<RefundBody> {
-  const wanted = checked(requests.refund, request)
-  const purchase = await readPurchase(call, purchaseId)
-  const unique = createHash('sha256').update(call.idempotency.requestIdFor('refund'))
-  const refundId = `r${unique.digest('base64url').slice(0, 22)}`
-  const known = await findRefund(call.office.customers, refundId, call.withDeadline().deadline)
-  const message = shortfall(wanted, purchase)
-  // For a repeat, it is its own refund that has taken the units.
-  if (message !== undefined && !known) throw new AppError('NOT_REFUNDABLE', { message })
-  const entry = {
-    action: 'refund',
-    subject: `purchase ${purchaseId}`,
-    note: noteOf(wanted),
-    account: buyerOf(purchase),
-  }
-  return await withAuditLog(call, entry, async (begun) => {
-    const { context } = begun
-    if (known && !known.decision) return refundBody(known)
-    // Shipping, or all that is left, cannot be refunded twice.
-    if (wanted.lines && !wanted.again && !known) await refuseRepeat(call, entry, begun)
-    return await refundInParts({ call, purchase, wanted, refundId, context })
-  })
-}
+const define = operationsOf('Purchases and orders')
+
+export const refund = define({
+  route: 'POST /v1/purchases/{id}/refunds',
+  summary: 'Refund all or part of a purchase',
+  description:
+    'A buyer server finishes the refund within seconds. Refunded units that have not left ' +
+    'are cancelled. If that leaves nothing of an order to ship, its shipping is refunded, too.',
+  params: requests.purchaseKey,
+  body: requests.refund,
+  answer: refundAnswer,
+  problems: ['PURCHASE_NOT_FOUND', 'NOT_REFUNDABLE', 'ALREADY_REFUNDED'],
+  async run(call, { id: purchaseId, ...wanted }) {
+    const purchase = await readPurchase(call, purchaseId)
+    const unique = createHash('sha256').update(call.idempotency.requestIdFor('refund'))
+    const refundId = `r${unique.digest('base64url').slice(0, 22)}`
+    const known = await findRefund(call.office.customers, refundId, call.withDeadline().deadline)
+    const message = shortfall(wanted, purchase)
+    // For a repeat, it is its own refund that has taken the units.
+    if (message !== undefined && !known) throw new AppError('NOT_REFUNDABLE', { message })
+    const entry = {
+      action: 'refund',
+      subject: `purchase ${purchaseId}`,
+      note: noteOf(wanted),
+      account: buyerOf(purchase),
+    }
+    return await withAuditLog(call, entry, async (begun) => {
+      const { context } = begun
+      if (known && !known.decision) return refundBody(known)
+      // Shipping, or all that is left, cannot be refunded twice.
+      if (wanted.lines && !wanted.again && !known) await refuseRepeat(call, entry, begun)
+      return await refundInParts({ call, purchase, wanted, refundId, context })
+    })
+  },
+})
 
 /** Why the purchase does not have all that is wanted. Undefined: it has. */
 function shortfall({ lines = [], postageOf = [] }: Wanted, purchase: Purchase): string | undefined {
@@ -73,8 +82,14 @@ function noteOf({ lines = [], postageOf, restock, note }: Wanted): string {
   return `${what}${restock ? ', to be sold again' : ''}${note && `: ${note}`}`
 }
 
-/** REFUND_NOT_FOUND */
-export async function getRefund(call: OfficeCall, id: string): Promise<RefundBody> {
-  const request = { context: {}, refundId: checked(requests.refundKey, { id }).id }
-  return refundBody((await call.office.customers.getRefund(request, call.withDeadline())).refund)
-}
+export const getRefund = define({
+  route: 'GET /v1/refunds/{id}',
+  summary: 'Show a refund',
+  params: z.strictObject({ id: field.refundId }),
+  answer: refundAnswer,
+  problems: ['REFUND_NOT_FOUND'],
+  async run(call, { id }) {
+    const request = { context: {}, refundId: id }
+    return refundBody((await call.office.customers.getRefund(request, call.withDeadline())).refund)
+  },
+})

@@ -1,16 +1,27 @@
-/** The marketplace's name, colour, logo, front page, categories and legal pages. */
+/** The marketplace's name, colour, categories, and what it asks of sellers. */
+import { InvalidArgumentError } from 'commander'
+import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
-import { settingLimits } from '../../common/office/settings.ts'
+import { colourPattern, settingLimits } from '../../common/office/settings.ts'
+import { foldCase } from '../../common/unicode.ts'
 import type { Settings__Output } from '../../db-customers/api.ts'
+import * as field from '../../roles/api/fields.ts'
+import { formText } from '../../roles/api/order-fields.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { describeFields, printResult } from '../../roles/cli/output.ts'
 import type { WriteContext } from '../../roles/server/groups.ts'
 import { frontPageOf, logoPath } from '../../roles/server/settings.ts'
 import { given } from '../../roles/server/wire.ts'
-import { readLogo } from '../../seller/pictures/read.ts'
-import type { LegalPageBody, SettingsBody } from '../api/marketplace-bodies.ts'
+import * as body from '../api/marketplace-bodies.ts'
+import type { SettingsBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
-import { checked, type OfficeCall } from './office.ts'
+import type { Connection } from '../cli/command.ts'
 import { type Entry, finishing, withAuditLog } from './audit-log.ts'
+import { operationsOf } from './define.ts'
+import type { OfficeCall } from './office.ts'
 import { tellSetupRule } from './setup-rule.ts'
+
+const define = operationsOf('Settings')
 
 function settingsBody({ office }: OfficeCall, settings: Settings__Output): SettingsBody {
   const { name, colour, logoHash, categories, sellersNeedApproval, pages } = settings
@@ -29,14 +40,24 @@ function settingsBody({ office }: OfficeCall, settings: Settings__Output): Setti
   }
 }
 
-export async function getSettings(call: OfficeCall): Promise<SettingsBody> {
-  return settingsBody(
-    call,
-    await call.office.customers.getSettings({ context: {} }, call.withDeadline()),
-  )
-}
+export const getSettings = define({
+  route: 'GET /v1/settings',
+  summary: 'Show them',
+  answer: body.settings,
+  async run(call) {
+    return settingsBody(
+      call,
+      await call.office.customers.getSettings({ context: {} }, call.withDeadline()),
+    )
+  },
+  command: {
+    name: 'show',
+    description: 'show all settings',
+    print: printSettings,
+  },
+})
 
-async function change(
+export async function changeLogged(
   call: OfficeCall,
   entry: Entry,
   write: (context: WriteContext) => Promise<Settings__Output>,
@@ -55,110 +76,163 @@ function listed(categories: SettingsBody['categories']): string {
   return text.slice(0, LISTED_LENGTH_MAX).join('') + (text.length > LISTED_LENGTH_MAX ? '…' : '')
 }
 
-/** Changes only what is given. */
-export async function changeSettings(
-  call: OfficeCall,
-  request: requests.SettingsRequest,
-): Promise<SettingsBody> {
-  const wanted = checked(requests.settings, request)
-  const { name, colour, categories, sellersNeedApproval, sellersNeedSetup } = wanted
-  const changes = [
-    name !== undefined && `name: ${name || 'the default'}`,
-    colour !== undefined && `colour: ${colour || 'the default'}`,
-    categories !== undefined && `categories: ${listed(categories) || 'the default'}`,
-    sellersNeedApproval !== undefined &&
-      `sellers need approval: ${sellersNeedApproval ? 'yes' : 'no'}`,
-    sellersNeedSetup !== undefined && `sellers need setup: ${sellersNeedSetup ? 'yes' : 'no'}`,
-  ].filter(Boolean)
-  if (changes.length === 0) {
-    throw new AppError('INVALID_ARGUMENT', { message: 'Name at least one setting to change' })
-  }
-  const names = categories && { names: categories }
-  const fields = given({ name, colour, sellersNeedApproval, categories: names })
-  const entry = { action: 'change settings', subject: 'settings', note: changes.join('; ') }
-  const { customers } = call.office
-  const changed = await withAuditLog(call, entry, async ({ context }) => {
-    const changeOthers = () =>
-      customers.changeSettings({ ...fields, context: context('change') }, call.withDeadline())
-    if (sellersNeedSetup === undefined) return await changeOthers()
-    const requiring = { context: context('setup'), isRequired: sellersNeedSetup }
-    await customers.requireSetup(requiring, call.withDeadline())
-    const settings = await finishing('Only the setting about setup is saved.', changeOthers)
-    await finishing(setupLeft, () => tellSetupRule(call))
-    return settings
-  })
-  return settingsBody(call, changed)
-}
+export const changeSettings = define({
+  route: 'PATCH /v1/settings',
+  summary: 'Change those that are given. All servers follow within seconds',
+  body: z.strictObject({
+    name: formText([0, settingLimits.name], 'Riverside Market')
+      .optional()
+      .meta({ description: 'Empty: the default.' }),
+    colour: z
+      .string(field.notText)
+      .overwrite((text) => text.trim().toLowerCase())
+      .refine((text) => text === '' || colourPattern.test(text), {
+        error: 'must be a colour such as #0b6e4f',
+      })
+      .optional()
+      .meta({ description: 'Empty: the default.', examples: ['#0b6e4f'] }),
+    categories: z
+      .array(
+        z.strictObject({
+          id: field.category,
+          name: formText([1, settingLimits.categoryName], 'Books'),
+        }),
+        { error: 'must be a list' },
+      )
+      .refine((all) => new Set(all.map(({ id }) => id)).size === all.length, {
+        error: 'must not name a number twice',
+      })
+      .refine((all) => new Set(all.map(({ name }) => foldCase(name))).size === all.length, {
+        error: 'must not have a name twice',
+      })
+      .optional()
+      .meta({ description: 'All of them. Empty: those of CATEGORY_NAMES.' }),
+    sellersNeedApproval: requests.flag.optional(),
+    sellersNeedSetup: requests.flag.optional().meta({
+      description:
+        'Keeps the items of all sellers off sale who lack shipping terms or legal details.',
+    }),
+  }),
+  answer: body.settings,
+  async run(call, wanted) {
+    const { name, colour, categories, sellersNeedApproval, sellersNeedSetup } = wanted
+    const changes = [
+      name !== undefined && `name: ${name || 'the default'}`,
+      colour !== undefined && `colour: ${colour || 'the default'}`,
+      categories !== undefined && `categories: ${listed(categories) || 'the default'}`,
+      sellersNeedApproval !== undefined &&
+        `sellers need approval: ${sellersNeedApproval ? 'yes' : 'no'}`,
+      sellersNeedSetup !== undefined && `sellers need setup: ${sellersNeedSetup ? 'yes' : 'no'}`,
+    ].filter(Boolean)
+    if (changes.length === 0) {
+      throw new AppError('INVALID_ARGUMENT', { message: 'Name at least one setting to change' })
+    }
+    const names = categories && { names: categories }
+    const fields = given({ name, colour, sellersNeedApproval, categories: names })
+    const entry = { action: 'change settings', subject: 'settings', note: changes.join('; ') }
+    const { customers } = call.office
+    const changed = await withAuditLog(call, entry, async ({ context }) => {
+      const changeOthers = () =>
+        customers.changeSettings({ ...fields, context: context('change') }, call.withDeadline())
+      if (sellersNeedSetup === undefined) return await changeOthers()
+      const requiring = { context: context('setup'), isRequired: sellersNeedSetup }
+      await customers.requireSetup(requiring, call.withDeadline())
+      const settings = await finishing('Only the setting about setup is saved.', changeOthers)
+      await finishing(setupLeft, () => tellSetupRule(call))
+      return settings
+    })
+    return settingsBody(call, changed)
+  },
+  command: {
+    name: 'set',
+    description: 'change some settings; all servers follow within seconds',
+    flags: {
+      name: { as: '--name <name>', help: "the name in pages and emails; '': the default" },
+      colour: {
+        as: '--colour <colour>',
+        help: "of buttons and links, as in '#0b6e4f'; '': the default",
+      },
+      category: {
+        as: '--category <number=name>',
+        help: 'name a category, as in 8=Toys; 8= takes the name away; may be repeated',
+        parse: parseCategory,
+        repeats: true,
+      },
+      usualCategories: { help: 'go back to those of CATEGORY_NAMES', conflicts: 'category' },
+      approveSellers: {
+        as: '--approve-sellers <answer>',
+        help: 'whether new sellers wait for approval',
+        choices: ['yes', 'no'],
+      },
+      requireSetup: {
+        as: '--require-setup <answer>',
+        help: 'whether sellers need shipping terms and legal details to sell',
+        choices: ['yes', 'no'],
+      },
+    },
+    async input(flags: SetFlags, connection) {
+      const { name, colour, category, usualCategories, approveSellers, requireSetup } = flags
+      const changed = category && (await withChanges(connection, category))
+      const request = {
+        name,
+        colour,
+        categories: usualCategories ? [] : changed,
+        sellersNeedApproval: approveSellers && approveSellers === 'yes',
+        sellersNeedSetup: requireSetup && requireSetup === 'yes',
+      }
+      if (Object.values(request).every((value) => value === undefined)) {
+        throw new UsageError(
+          'Say what to change: --name, --colour, --category, --approve-sellers or --require-setup.',
+        )
+      }
+      return request
+    },
+    print: printSettings,
+  },
+})
 
 const setupLeft =
   'The settings are saved, but the one about setup may not hold for all sellers yet. ' +
   'An office finishes this as soon as it can, and so does a repeat.'
 
-export async function setLogo(call: OfficeCall, base64: string): Promise<SettingsBody> {
-  const logo = readLogo(checked(requests.logo, { base64 }).base64, settingLimits.logoBytes)
-  return await change(call, { action: 'set logo', subject: 'settings' }, (context) =>
-    call.office.customers.setLogo({ context, logo }, call.withDeadline()),
-  )
+/** An empty name takes the present one away. */
+type CategoryChange = { readonly id: number; readonly name: string }
+
+type SetFlags = {
+  readonly name?: string
+  readonly colour?: string
+  readonly category?: readonly CategoryChange[]
+  readonly usualCategories?: boolean
+  readonly approveSellers?: 'yes' | 'no'
+  readonly requireSetup?: 'yes' | 'no'
 }
 
-export function removeLogo(call: OfficeCall): Promise<SettingsBody> {
-  return change(call, { action: 'remove logo', subject: 'settings' }, (context) =>
-    call.office.customers.setLogo({ context }, call.withDeadline()),
-  )
+function printSettings(body: SettingsBody, connection: Connection): void {
+  const { name, colour, logo, categories, sellersNeedApproval, sellersNeedSetup, pages } = body
+  const text = describeFields({
+    name,
+    colour: colour ?? 'the default',
+    logo: logo ?? 'none',
+    categories: categories.map(({ id, name }) => `${id}=${name}`).join(', '),
+    'approve sellers': sellersNeedApproval ? 'yes' : 'no',
+    'require setup': sellersNeedSetup ? 'yes' : 'no',
+    pages: pages.length === 0 ? 'none' : pages.map(({ slug, title }) => `${slug}: ${title}`),
+  })
+  printResult(connection, body, text)
 }
 
-/** Changes only what is given. */
-export async function changeFrontPage(
-  call: OfficeCall,
-  request: requests.FrontPageRequest,
-): Promise<SettingsBody> {
-  const { headline, text, picture, sellWithUs } = checked(requests.frontPage, request)
-  const changes = [
-    headline !== undefined && `headline: ${headline || 'the default'}`,
-    text !== undefined && `text: ${text || 'none'}`,
-    picture !== undefined && `picture: ${picture ? 'new' : 'none'}`,
-    sellWithUs !== undefined && `sell with us: ${sellWithUs ? 'yes' : 'no'}`,
-  ].filter(Boolean)
-  if (changes.length === 0) {
-    throw new AppError('INVALID_ARGUMENT', { message: 'Name at least one thing to change' })
-  }
-  const fields = {
-    ...given({ headline, text, sellWithUs }),
-    picture: picture ? readLogo(picture, settingLimits.logoBytes, 'picture') : null,
-    removesPicture: picture === '',
-  }
-  const entry = { action: 'change front page', subject: 'settings', note: changes.join('; ') }
-  return await change(call, entry, (context) =>
-    call.office.customers.changeFrontPage({ context, ...fields }, call.withDeadline()),
-  )
+/** The office sets all categories at once. */
+async function withChanges(
+  connection: Connection,
+  changes: readonly CategoryChange[],
+): Promise<CategoryChange[]> {
+  const { categories } = await getSettings.perform(connection.call())
+  const byId = new Map([...categories, ...changes].map((one) => [one.id, one]))
+  return [...byId.values()].filter(({ name }) => name !== '').sort((a, b) => a.id - b.id)
 }
 
-/** PAGE_NOT_FOUND */
-export async function getLegalPage(call: OfficeCall, slug: string): Promise<LegalPageBody> {
-  const request = { context: {}, ...checked(requests.legalPageKey, { slug }) }
-  return await call.office.customers.getLegalPage(request, call.withDeadline())
-}
-
-/** Adds or replaces it. QUANTITY_LIMIT. */
-export async function setLegalPage(
-  call: OfficeCall,
-  slug: string,
-  request: requests.LegalPageRequest,
-): Promise<SettingsBody> {
-  const page = {
-    ...checked(requests.legalPageKey, { slug }),
-    ...checked(requests.legalPage, request),
-  }
-  const entry = { action: 'set page', subject: `page ${slug}`, note: page.title }
-  return await change(call, entry, (context) =>
-    call.office.customers.setLegalPage({ context, page }, call.withDeadline()),
-  )
-}
-
-/** PAGE_NOT_FOUND */
-export async function removeLegalPage(call: OfficeCall, slug: string): Promise<SettingsBody> {
-  const key = checked(requests.legalPageKey, { slug })
-  return await change(call, { action: 'remove page', subject: `page ${slug}` }, (context) =>
-    call.office.customers.removeLegalPage({ context, ...key }, call.withDeadline()),
-  )
+function parseCategory(text: string): CategoryChange {
+  const [, id, name] = /^\s*(\d\d?)\s*=(.*)$/s.exec(text) ?? []
+  if (name !== undefined) return { id: Number(id), name: name.trim() }
+  throw new InvalidArgumentError('Expected a number from 0 to 99 and a name, as in 8=Toys.')
 }

@@ -1,12 +1,23 @@
-/** What operators decide about an account: its standing, its tier, and deleting it. */
+/** What operators decide about the standing of an account. */
+import { z } from 'zod'
 import { pagesOf } from '../../common/pages.ts'
+import { oneLine } from '../../platform/terminal/style.ts'
+import { printResult, say } from '../../roles/cli/output.ts'
 import { unkeyedContext } from '../../roles/server/groups.ts'
-import type { ManagedAccountBody } from '../api/bodies.ts'
+import { account, type ManagedAccountBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
+import type { AccountKey } from '../api/requests.ts'
+import { erasedWhen, isBeingDeleted, likenessText } from '../cli/columns.ts'
+import type { Connection } from '../cli/command.ts'
+import { byUsername, noteFlag, reasonFlag, type TypedAccount } from '../cli/terms.ts'
 import { readAccount } from './accounts.ts'
-import { keyMessage, subjectOf } from './names.ts'
-import { checked, type OfficeCall } from './office.ts'
 import { finishing, withAuditLog } from './audit-log.ts'
+import { operationsOf } from './define.ts'
+import { markApplicants } from './look-alikes.ts'
+import { keyMessage, subjectOf } from './names.ts'
+import type { OfficeCall } from './office.ts'
+
+const define = operationsOf('Accounts')
 
 type Decision = {
   readonly decision: 'suspend' | 'reinstate' | 'approve' | 'refuse'
@@ -14,44 +25,104 @@ type Decision = {
   readonly note: string
 }
 
-export async function suspendAccount(
-  call: OfficeCall,
-  key: requests.AccountKey,
-  request: requests.ReasonRequest,
-): Promise<ManagedAccountBody> {
-  const { reason } = checked(requests.withReason, request)
-  return await decide(call, key, { decision: 'suspend', note: reason })
-}
+/** Its owner sees a `reason`. Only operators see a `note`. */
+const withReason = z.strictObject({ reason: requests.reason })
 
-export async function reinstateAccount(
-  call: OfficeCall,
-  key: requests.AccountKey,
-  request: requests.NoteRequest = {},
-): Promise<ManagedAccountBody> {
-  return await decide(call, key, { decision: 'reinstate', ...checked(requests.withNote, request) })
-}
+export const suspendAccount = define({
+  route: 'POST /v1/accounts/{role}/{id}/suspend',
+  summary: 'Suspend an account. Its holder sees the reason',
+  description:
+    "It succeeds once a seller's items are off sale. A buyer's purchases end unless they are " +
+    'paid. Open orders go on.',
+  params: requests.accountKey,
+  body: withReason,
+  answer: account,
+  problems: ['ACCOUNT_NOT_FOUND'],
+  harmless: true,
+  run: (call, { reason, ...key }) => decide(call, key, { decision: 'suspend', note: reason }),
+  command: {
+    name: 'suspend',
+    description: 'keep an account from buying or selling',
+    arguments: { role: '', username: '' },
+    flags: { reason: reasonFlag('why; its holder sees it') },
+    input: byUsername,
+    print({ role, username }) {
+      const effect =
+        role === 'seller'
+          ? 'their items are off sale'
+          : 'cannot buy. Purchases that are not paid yet are cancelled'
+      return `The ${role} ${username} is suspended, and ${effect}.`
+    },
+  },
+})
 
-export async function approveAccount(
-  call: OfficeCall,
-  key: requests.AccountKey,
-  request: requests.NoteRequest = {},
-): Promise<ManagedAccountBody> {
-  return await decide(call, key, { decision: 'approve', ...checked(requests.withNote, request) })
-}
+export const reinstateAccount = define({
+  route: 'POST /v1/accounts/{role}/{id}/reinstate',
+  summary: 'End a suspension, or take a refusal back',
+  params: requests.accountKey,
+  body: requests.withNote,
+  answer: account,
+  problems: ['ACCOUNT_NOT_FOUND', 'ILLEGAL_TRANSITION'],
+  run: (call, { note, ...key }) => decide(call, key, { decision: 'reinstate', note }),
+  command: {
+    name: 'reinstate',
+    description: 'end a suspension, or take a refusal back',
+    arguments: { role: '', username: '' },
+    flags: { note: noteFlag },
+    input: byUsername,
+    print(account) {
+      const { role, username, standing } = account
+      const state =
+        standing === 'unapproved' ? 'waits for approval again' : 'is not suspended any more'
+      const text = `The ${role} ${username} ${state}.`
+      const deletion = ` The deletion goes on: the account is erased ${erasedWhen(role)}.`
+      return isBeingDeleted(account) ? text + deletion : text
+    },
+  },
+})
 
-/** The applicant sees the reason. Reinstating lets her wait for approval again. */
-export async function refuseAccount(
-  call: OfficeCall,
-  key: requests.AccountKey,
-  request: requests.ReasonRequest,
-): Promise<ManagedAccountBody> {
-  const { reason } = checked(requests.withReason, request)
-  return await decide(call, key, { decision: 'refuse', note: reason })
-}
+export const approveAccount = define({
+  route: 'POST /v1/accounts/{role}/{id}/approve',
+  summary: 'Approve a new seller',
+  params: requests.accountKey,
+  body: requests.withNote,
+  answer: account,
+  problems: ['ACCOUNT_NOT_FOUND', 'ILLEGAL_TRANSITION'],
+  harmless: true,
+  run: (call, { note, ...key }) => decide(call, key, { decision: 'approve', note }),
+  command: {
+    name: 'approve',
+    description: 'let a new seller offer items',
+    arguments: { role: '', username: '' },
+    flags: { note: noteFlag },
+    action: approve,
+  },
+})
+
+export const refuseAccount = define({
+  route: 'POST /v1/accounts/{role}/{id}/refuse',
+  summary: 'Refuse a new seller, who sees the reason',
+  description: 'If you reinstate the account, it waits for approval again.',
+  params: requests.accountKey,
+  body: withReason,
+  answer: account,
+  problems: ['ACCOUNT_NOT_FOUND', 'ILLEGAL_TRANSITION'],
+  harmless: true,
+  run: (call, { reason, ...key }) => decide(call, key, { decision: 'refuse', note: reason }),
+  command: {
+    name: 'refuse',
+    description: 'turn a new seller down',
+    arguments: { role: '', username: '' },
+    flags: { reason: reasonFlag('why; the seller sees it') },
+    input: byUsername,
+    print: ({ role, username }) =>
+      `The ${role} ${username} is refused. \`./agora accounts reinstate\` takes that back.`,
+  },
+})
 
 async function decide(
   call: OfficeCall,
-  key: requests.AccountKey,
+  key: AccountKey,
   { decision, note }: Decision,
 ): Promise<ManagedAccountBody> {
   const { role, id } = await readAccount(call, key)
@@ -116,41 +187,24 @@ export async function syncStandings(call: OfficeCall): Promise<number> {
   return failed
 }
 
-/** It is final. The buyer servers erase the account when its open orders have ended. */
-export async function deleteAccount(
-  call: OfficeCall,
-  key: requests.AccountKey,
-  request: requests.NoteRequest = {},
-): Promise<ManagedAccountBody> {
-  const { note } = checked(requests.withNote, request)
-  const { role, id } = await readAccount(call, key)
-  const account = { role, id }
-  const entry = { subject: subjectOf(account), note, account }
-  const { customers, products } = call.office
-  return await withAuditLog(call, { ...entry, action: 'delete account' }, async ({ context }) => {
-    const deleting = { context: context('delete'), account: keyMessage(account) }
-    await customers.deleteAccount(deleting, call.withDeadline())
-    const left =
-      'The seller is being deleted, but its items may still be on sale. ' +
-      'A buyer server finishes this as soon as it can, and so does a repeat.'
-    const closing = { context: context('close'), sellerId: id }
-    if (role === 'seller')
-      await finishing(left, () => products.closeSeller(closing, call.withDeadline()))
-    return await finishing('The account is being deleted.', () => readAccount(call, account))
-  })
+async function approve(
+  connection: Connection,
+  { note, ...named }: TypedAccount & { readonly note?: string },
+): Promise<void> {
+  const key = await byUsername(named, connection)
+  const likeness = likenessText(await marked(connection, await readAccount(connection.call(), key)))
+  const input = approveAccount.validate({ ...key, note }, { note: '--reason' })
+  const account = await approveAccount.run(connection.call(), input)
+  printResult(connection, account, `The ${key.role} ${account.username} is approved.`)
+  if (likeness)
+    say(
+      `Its name, ${oneLine(account.name)}, looks like ${oneLine(likeness)}. See ./agora accounts look-alikes`,
+    )
 }
 
-export async function setTier(
-  call: OfficeCall,
-  id: number,
-  request: { readonly tier: string },
+async function marked(
+  connection: Connection,
+  account: ManagedAccountBody,
 ): Promise<ManagedAccountBody> {
-  const { tier } = checked(requests.tier, request)
-  const account = checked(requests.accountKey, { role: 'buyer', id })
-  const entry = { action: 'set tier', subject: subjectOf(account), note: tier, account }
-  await withAuditLog(call, entry, ({ context }) => {
-    const change = { context: context('tier'), accountId: account.id, tier }
-    return call.office.customers.setTier(change, call.withDeadline())
-  })
-  return await finishing('The tier is set.', () => readAccount(call, account))
+  return (await markApplicants(connection.call(), [account]))[0] ?? account
 }

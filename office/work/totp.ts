@@ -3,34 +3,20 @@
  * every authenticator app knows. A secret is sealed before it leaves the office.
  */
 import { Secret, TOTP } from 'otpauth'
-import { renderSVG } from 'uqr'
+import type { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { usernameKey } from '../../common/unicode.ts'
 import { seal, unseal } from '../../platform/secrets/seal.ts'
 import { tooMany } from '../../roles/server/attempt-limits.ts'
 import { unkeyedContext, writeContext } from '../../roles/server/groups.ts'
-import type { OperatorBody, TotpSecretBody } from '../api/marketplace-bodies.ts'
+import type { OperatorBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
 import { withAuditLog } from './audit-log.ts'
 import { checked, type OfficeCall } from './office.ts'
 import { operatorIn } from './operators.ts'
-import { getSettings } from './settings.ts'
 
 /** A login has no idempotency: otherwise a repeat of it would use its code twice. */
 type CodeCall = Omit<OfficeCall, 'idempotency'> & Partial<Pick<OfficeCall, 'idempotency'>>
-
-/** A longer name makes the QR code too dense to scan. */
-const ISSUER_LENGTH_MAX = 24
-
-/** Stores nothing: `turnOnTotp` gets the secret back. */
-export async function newTotpSecret(call: OfficeCall): Promise<TotpSecretBody> {
-  // In the label, a colon ends the issuer.
-  const name = Array.from((await getSettings(call)).name.replaceAll(':', ''))
-  const issuer = `${name.slice(0, ISSUER_LENGTH_MAX).join('').trim()} office`
-  const secret = new Secret({ size: 20 })
-  const uri = new TOTP({ issuer, label: call.operator, secret }).toString()
-  return { totpSecret: secret.base32, uri, qrSvg: renderSVG(uri, { border: 4 }) }
-}
 
 /** The time step whose code this is: that of `nowMs`, or one beside it. 0: none of them. */
 export function stepOf(code: string, base32: string, nowMs: number): number {
@@ -72,10 +58,12 @@ export async function requireCode(call: CodeCall, code: string | undefined): Pro
   return checkedTotp
 }
 
+type TotpOnRequest = z.input<typeof requests.totpOn>
+
 /** Ends the caller's other sessions. WRONG_TOTP_CODE; ILLEGAL_TRANSITION if they have codes. */
-export async function turnOnTotp(
+export async function storeTotp(
   call: OfficeCall,
-  { totpSecret, totpCode }: Omit<requests.TotpOnRequest, 'password' | 'setupCode'>,
+  { totpSecret, totpCode }: Omit<TotpOnRequest, 'password' | 'setupCode'>,
   proof: { readonly tokenHash: Buffer; readonly checkedHash: string },
 ): Promise<OperatorBody> {
   const { customers, config } = call.office

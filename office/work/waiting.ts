@@ -38,7 +38,7 @@ export type WaitingKind =
   | 'mail'
   | 'outbox'
 
-export type Waiting = {
+type Waiting = {
   readonly kind: WaitingKind
   /** Among those of its kind. It stays the same for as long as the thing waits. */
   readonly key: string
@@ -47,7 +47,7 @@ export type Waiting = {
   readonly summary?: string
 }
 
-export type WaitingList = {
+type WaitingList = {
   readonly things: readonly Waiting[]
   /** The kinds that were not read in full just now. What is missing of them may still wait. */
   readonly unread: readonly WaitingKind[]
@@ -291,7 +291,7 @@ async function readGivenUpMails({ office, withDeadline }: OfficeCall): Promise<R
 }
 
 async function readStripe(call: OfficeCall): Promise<Reading> {
-  const { items, refundsMissing = false } = await listPaymentProblems(call)
+  const { items, refundsMissing = false } = await listPaymentProblems.perform(call)
   // A refund or a dispute at Stripe ends the wait of a lost payment.
   const hasProblem = new Set(items.map(({ purchaseId }) => purchaseId))
   if (call.office.stripe) await followAll(call, (lost) => hasProblem.has(lost.purchaseId))

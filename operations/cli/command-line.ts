@@ -1,13 +1,24 @@
-/** The commands and flags of `./agora office`, its views, `record`, `operators` and `mail`. */
-import { type Command, InvalidArgumentError, Option } from 'commander'
-import type { Duty } from '../cluster/duties.ts'
-import { addClusterCommand, parseAddress } from '../cluster/flags.ts'
+/**
+ * The operator's commands, as far as `./agora help --all` shows them. Every start of `./agora` loads
+ * this file, so it loads the office's declarations only for the command or the group that is named.
+ */
+import { Argument, type Command, InvalidArgumentError, Option } from 'commander'
+import { type Tier, tiers } from '../../common/fair-queue.ts'
+import type { WithOrders } from '../../roles/cli/orders/commands.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
-import { addOfficeCommand, addListCommand, runConnected, roleArgument } from './flags.ts'
+import { addOrdersCommand, type Shipper } from '../../seller/cli/orders.ts'
+import type { Duty } from '../cluster/duties.ts'
+import { addClusterCommand, dataDirOption, parseAddress } from '../cluster/flags.ts'
+import {
+  addGroup,
+  addListCommand,
+  addOfficeCommand,
+  type OfficeFlags,
+  runConnected,
+} from './flags.ts'
+import { addRefundCommand } from './purchases/refund-command.ts'
 
 const views = () => import('./views.ts')
-const operators = () => import('./operators.ts')
-const mail = () => import('./mail.ts')
 
 function parseUrl(text: string): string {
   if (/^https?:\/\//i.test(text) && URL.canParse(text)) return text
@@ -35,98 +46,110 @@ export function addOfficeCommands(program: Command, duties: readonly Duty[] = []
       new Option('--days <n>', 'how many days').choices(['7', '30', '90', '365']).default('7'),
     )
     .option('--time-zone <zone>', "such as Europe/Berlin (default: this machine's)")
-    .action((flags) =>
-      runConnected(flags, async (connection) => (await views()).overview(connection, flags)),
-    )
-
+    .action((flags) => runConnected(flags, async (to) => (await views()).showOverview(to, flags)))
   addOfficeCommand(
     program,
     'find <text...>',
     'find accounts, items, purchases and orders by name, email, code or number',
   ).action((words: string[], flags) =>
-    runConnected(flags, async (connection) => (await views()).find(connection, words.join(' '))),
+    runConnected(flags, async (to) => (await views()).find(to, words.join(' '))),
   )
-
   addListCommand(program, 'unpaid', "list the purchases that wait at Stripe's page").action(
-    (flags) => runConnected(flags, async (connection) => (await views()).unpaid(connection, flags)),
+    (flags) => runConnected(flags, async (to) => (await views()).unpaid(to, flags)),
+  )
+}
+
+export function addModerationCommands(program: Command): void {
+  addGroup(program, 'items', () => import('./moderation/items.ts')).description(
+    'see what buyers have reported, hide items, and look after pictures',
+  )
+  addGroup(program, 'accounts', () => import('./moderation/accounts.ts')).description(
+    'find, approve, suspend and delete accounts',
+  )
+}
+
+export function addPurchaseCommands(program: Command): void {
+  addGroup(program, 'screening', () => import('./purchases/reviews.ts')).description(
+    'review suspicious purchases, and try rules; see docs/operating/screening.md',
+  )
+  addHouseOrders(program)
+  addGroup(program, 'decide', () => import('./purchases/decisions.ts')).description(
+    'decide about any order: returns, failed refunds and lost disputes',
+  )
+  addRefundCommand(program)
+  addOfficeCommand(
+    program,
+    'tier <username>',
+    "show or set a buyer's tier in the queue of purchases",
+  )
+    .addArgument(new Argument('[tier]').choices(tiers))
+    .action((username: string, tier: Tier | undefined, flags) =>
+      runConnected(flags, async (to) => (await views()).tier(to, { username, tier })),
+    )
+}
+
+function addHouseOrders(program: Command): void {
+  let flags: OfficeFlags = {}
+  const run: WithOrders<Shipper> = (work) =>
+    runConnected(flags, async (connection) =>
+      work((await import('./purchases/house-orders.ts')).houseOrders(connection)),
+    )
+  const orders = addOrdersCommand(program, run)
+    .description("ship or cancel orders of the marketplace's own items, and answer their returns")
+    .hook('preAction', (_, command) => {
+      flags = command.opts()
+    })
+  for (const command of orders.commands) {
+    command.addOption(dataDirOption()).option('--json', 'print the result as JSON')
+  }
+}
+
+export function addSettingsCommands(program: Command): void {
+  addGroup(program, 'settings', () => import('./settings/settings.ts')).description(
+    "show and change the marketplace's name, logo, colour, categories and legal pages",
   )
 }
 
 export function addRecordCommands(program: Command): void {
-  addMailCommands(program.command('mail').description('show unsent emails, or send a test email'))
-  addOperatorCommands(program.command('operators').description('say who may log in at the office'))
+  addGroup(program, 'mail', () => import('./mail.ts')).description(
+    'show unsent emails, or send a test email',
+  )
+  addGroup(program, 'operators', () => import('./operators.ts')).description(
+    'say who may log in at the office',
+  )
   addListCommand(program, 'record', 'show what operators have done, newest first')
-    .addArgument(roleArgument('[role]'))
+    .addArgument(new Argument('[role]').choices(['seller', 'buyer']))
     .argument('[username]', 'only what concerns this account')
     .action((role, username: string | undefined, flags) =>
-      runConnected(flags, async (connection) =>
-        (await views()).record(connection, { role, username }, flags),
-      ),
+      runConnected(flags, async (to) => (await views()).record(to, { role, username }, flags)),
     )
 }
 
-function addOperatorCommands(parent: Command): void {
-  const passwordFile = [
-    '--password-file <file>',
-    'read the password from the first line of this file (- is standard input)',
-  ] as const
-  addOfficeCommand(parent, 'add <username>', 'add an operator; asks for a password')
-    .option(...passwordFile)
-    .action((username: string, flags) =>
-      runConnected(flags, async (connection) =>
-        (await operators()).add(connection, username, flags),
-      ),
+export function addMoneyCommands(program: Command): void {
+  addGroup(program, 'balances', () => import('./money/balances.ts')).description(
+    'show what is owed to sellers, and adjust it',
+  )
+  addGroup(program, 'payouts', () => import('./money/payouts.ts')).description(
+    'pay sellers; see docs/operating/payouts.md',
+  )
+  addGroup(program, 'go-live', () => import('./money/go-live.ts')).description(
+    'begin with real money; see docs/operating/stripe.md',
+  )
+  addGroup(program, 'commission', () => import('./money/balances.ts')).description(
+    'show the commission, or set it for one seller',
+  )
+  addGroup(program, 'payment-problems', () => import('./money/problems.ts')).description(
+    'show refunds and disputes that need you at Stripe',
+  )
+  addGroup(program, 'lost-payments', () => import('./money/lost-payments.ts')).description(
+    'decide about payments whose purchases a restore has lost',
+  )
+  addGroup(program, 'legal-details', () => import('./money/balances.ts')).description(
+    "say who issues the receipts of the marketplace's items",
+  )
+  addOfficeCommand(program, 'receipt', 'print the receipt of any order, with its credit notes')
+    .argument('<order>', 'its number', wholeNumber(1))
+    .action((id: number, flags) =>
+      runConnected(flags, async (to) => (await views()).receipt(to, id)),
     )
-  addOfficeCommand(parent, 'list', 'list the operators, and who has one-time codes').action(
-    (flags) => runConnected(flags, async (connection) => (await operators()).list(connection)),
-  )
-  addOfficeCommand(parent, 'password <username>', 'set a new password, and end all their logins')
-    .option(...passwordFile)
-    .action((username: string, flags) =>
-      runConnected(flags, async (connection) =>
-        (await operators()).password(connection, username, flags),
-      ),
-    )
-  addOfficeCommand(
-    parent,
-    'allow-totp <username>',
-    'print the setup code with which they turn on one-time codes',
-  ).action((username: string, flags) =>
-    runConnected(flags, async (connection) => (await operators()).allowTotp(connection, username)),
-  )
-  addOfficeCommand(
-    parent,
-    'reset-totp <username>',
-    'turn their one-time codes off, and end all their logins',
-  ).action((username: string, flags) =>
-    runConnected(flags, async (connection) => (await operators()).resetTotp(connection, username)),
-  )
-  addOfficeCommand(parent, 'remove <username>', 'remove an operator, and end their logins').action(
-    (username: string, flags) =>
-      runConnected(flags, async (connection) => (await operators()).remove(connection, username)),
-  )
-}
-
-function addMailCommands(parent: Command): void {
-  addListCommand(parent, 'outbox', 'list the emails that no mail server has taken').action(
-    (flags) => runConnected(flags, async (connection) => (await mail()).outbox(connection, flags)),
-  )
-  // An id may begin with a hyphen, and must not be taken for a flag.
-  addOfficeCommand(parent, 'show [id]', 'show an email of the outbox (default: the newest)')
-    .allowUnknownOption()
-    .action((id: string | undefined, flags) =>
-      runConnected(flags, async (connection) => (await mail()).show(connection, id)),
-    )
-  addOfficeCommand(parent, 'resend [id]', 'send an email again that was given up')
-    .option('--all', 'all that were given up')
-    .allowUnknownOption()
-    .action((id: string | undefined, flags) =>
-      runConnected(flags, async (connection) => (await mail()).resend(connection, id, flags)),
-    )
-  addOfficeCommand(parent, 'due', 'list the emails that have yet to be sent').action((flags) =>
-    runConnected(flags, async (connection) => (await mail()).due(connection)),
-  )
-  addOfficeCommand(parent, 'test', 'send a test email to OPERATOR_EMAIL').action(async (flags) => {
-    process.exitCode = await (await import('./test-mail.ts')).sendTestMail(flags)
-  })
 }

@@ -2,9 +2,9 @@
 import type { Purchase } from '../../purchases/ports.ts'
 import { purchaseOf } from '../../purchases/groups/records.ts'
 import { AppError, errorTable, isRetryable, messageOf } from '../../common/errors.ts'
-import type { Currency } from '../../common/money.ts'
 import { pagesOf } from '../../common/pages.ts'
 import type { BrowsePurchasesRequest } from '../../db-customers/api.ts'
+import type { Connection } from '../../office/cli/command.ts'
 import { commandLineCall, type OfficeCall } from '../../office/work/office.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { NoTerminalError } from '../../platform/terminal/secrets.ts'
@@ -12,22 +12,15 @@ import { RefusedFile } from '../../platform/text-file.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
-import type { Groups } from '../../roles/server/groups.ts'
 import { type Cluster, operatorCluster } from '../cluster/cluster.ts'
 import { withDeadline, withOffice } from '../cluster/office/calls.ts'
 
-export type Connection = Groups &
-  Currency & {
-    readonly json: boolean
-    readonly cluster: Cluster
-    /** For one view or action of the office. */
-    call(): OfficeCall
-  }
+export type ClusterConnection = Connection & { readonly cluster: Cluster }
 
 /** Resolves with the exit code. */
 export async function withConnection(
   { dataDir, json = false }: { readonly dataDir?: string; readonly json?: boolean },
-  work: (connection: Connection) => Promise<void>,
+  work: (connection: ClusterConnection) => Promise<void>,
 ): Promise<number> {
   const cluster = operatorCluster(dataDir)
   const { currency, currencyDecimals } = cluster.config

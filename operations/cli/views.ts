@@ -1,20 +1,37 @@
-/** `./agora overview`, `find`, `unpaid` and `record`. */
+/** `./agora overview`, `find`, `unpaid`, `record`, `tier` and `receipt`. */
+import type { Tier } from '../../common/fair-queue.ts'
 import { formatMoney } from '../../common/money.ts'
 import type { OverviewBody } from '../../office/api/marketplace-bodies.ts'
-import * as requests from '../../office/api/requests.ts'
-import { accountNamed } from '../../office/work/accounts.ts'
-import { find as findAnything } from '../../office/work/find.ts'
+import {
+  actionColumns,
+  foundAccountColumns,
+  itemColumns,
+  orderColumns,
+  purchaseColumns,
+} from '../../office/cli/columns.ts'
+import type { Connection } from '../../office/cli/command.ts'
+import {
+  type ListFlags,
+  printList,
+  readList,
+  sayLeftOut,
+  sayMissing,
+  section,
+  tableOf,
+} from '../../office/cli/print.ts'
+import { setTier } from '../../office/work/account-changes.ts'
+import { accountNamed, readAccount } from '../../office/work/accounts.ts'
+import { listActions } from '../../office/work/actions.ts'
+import { findTyped } from '../../office/work/find.ts'
 import { checked } from '../../office/work/office.ts'
-import { overview as readOverview } from '../../office/work/overview.ts'
+import { getReceipt } from '../../office/work/orders.ts'
+import { overview } from '../../office/work/overview.ts'
 import { listPurchases } from '../../office/work/purchases.ts'
-import { listActions } from '../../office/work/audit-log.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
+import { wholeReceipt } from '../../roles/api/order-client.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { figure, moneyColumn, printResult, type ShownColumn, say } from '../../roles/cli/output.ts'
-import type { ListFlags } from './flags.ts'
-import type { Connection } from './connection.ts'
-import * as columns from '../../office/cli/columns.ts'
-import { printList, readList, sayLeftOut, sayMissing, section, tableOf } from '../../office/cli/print.ts'
+import { describeReceipt } from '../../roles/cli/orders/receipt.ts'
+import { figure, moneyColumn, printResult, say, type ShownColumn } from '../../roles/cli/output.ts'
 
 const dayColumns: readonly ShownColumn<OverviewBody['days'][number]>[] = [
   { title: 'day', value: ({ date }) => date },
@@ -23,14 +40,14 @@ const dayColumns: readonly ShownColumn<OverviewBody['days'][number]>[] = [
   moneyColumn('refunded', ({ refunded }) => refunded),
 ]
 
-export async function overview(
+export async function showOverview(
   connection: Connection,
   flags: { readonly days: string; readonly timeZone?: string },
 ): Promise<void> {
   // Node knows no zone if TZ is not valid.
   const { days, timeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone } = flags
-  const query = checked(requests.overview, { days, timeZone })
-  const found = await readOverview(connection.call(), query)
+  const query = checked(overview.query, { days, timeZone })
+  const found = await overview.run(connection.call(), query)
   const sales = tableOf(connection, [...found.days, { date: 'total', ...found.total }], dayColumns)
   const { payable } = found.waiting
   const shown = formatMoney(payable, connection.currencyDecimals)
@@ -76,12 +93,12 @@ function waitingText({ waiting }: OverviewBody): string {
 }
 
 export async function find(connection: Connection, text: string): Promise<void> {
-  const found = await findAnything(connection.call(), text)
+  const found = await findTyped(connection, text)
   const sections = [
-    ...section(connection, 'Accounts', found.accounts, columns.foundAccountColumns(found.accounts)),
-    ...section(connection, 'Items', found.items, columns.itemColumns),
-    ...section(connection, 'Purchases', found.purchases, columns.purchaseColumns),
-    ...section(connection, 'Orders', found.orders, columns.orderColumns),
+    ...section(connection, 'Accounts', found.accounts, foundAccountColumns(found.accounts)),
+    ...section(connection, 'Items', found.items, itemColumns),
+    ...section(connection, 'Purchases', found.purchases, purchaseColumns),
+    ...section(connection, 'Orders', found.orders, orderColumns),
   ]
   if (sections.length > 0 || connection.json) printResult(connection, found, sections.join('\n\n'))
   else say('Nothing was found. A hidden item is found only by its id.')
@@ -90,9 +107,9 @@ export async function find(connection: Connection, text: string): Promise<void> 
 
 export async function unpaid(connection: Connection, flags: ListFlags): Promise<void> {
   const list = await readList(flags, (page) =>
-    listPurchases(connection.call(), { ...page, which: 'unpaid' }),
+    listPurchases.perform(connection.call(), { ...page, which: 'unpaid' }),
   )
-  printList(connection, list, columns.purchaseColumns, 'No purchase waits for its payment.')
+  printList(connection, list, purchaseColumns, 'No purchase waits for its payment.')
 }
 
 export async function record(
@@ -106,7 +123,31 @@ export async function record(
   const key =
     role && username ? await accountNamed(connection.call(), { role, username }) : undefined
   const list = await readList(flags, (page) =>
-    listActions(connection.call(), { ...page, role: key?.role, accountId: key?.id }),
+    listActions.perform(connection.call(), { ...page, role: key?.role, accountId: key?.id }),
   )
-  printList(connection, list, columns.actionColumns, 'Nothing is recorded yet.')
+  printList(connection, list, actionColumns, 'Nothing is recorded yet.')
+}
+
+export async function receipt(connection: Connection, orderId: number): Promise<void> {
+  const found = await wholeReceipt(({ skipNotes = 0 }) =>
+    getReceipt.run(connection.call(), { id: orderId, skipNotes }),
+  )
+  printResult(connection, found, describeReceipt(found, connection.currencyDecimals))
+}
+
+/** Without a tier, it shows the present one. */
+export async function tier(
+  connection: Connection,
+  { username, tier }: { readonly username: string; readonly tier: Tier | undefined },
+): Promise<void> {
+  const key = await accountNamed(connection.call(), { role: 'buyer', username })
+  const account = await (tier
+    ? setTier.perform(connection.call(), { id: key.id, tier })
+    : readAccount(connection.call(), key))
+  const result = { id: key.id, username: account.username, tier: account.tier }
+  printResult(
+    connection,
+    result,
+    `${result.username} is ${tier ? 'now ' : ''}a ${result.tier} buyer.`,
+  )
 }

@@ -57,7 +57,7 @@ type NamesIn<Path> = Path extends `${string}{${infer Name}}${infer Rest}`
   : never
 
 /** Fails unless `params` has exactly the names in `path`. */
-type PathCheck<Op extends Pick<Operation, 'path'>> = Op extends {
+export type PathCheck<Op extends Pick<Operation, 'path'>> = Op extends {
   readonly params: { readonly shape: infer Shape }
 }
   ? [keyof Shape, NamesIn<Op['path']>] extends [NamesIn<Op['path']>, keyof Shape]

@@ -19,7 +19,7 @@ export function s3Clients(
   const { http } = createHttpClient({ anyStatus: true })
   return (signal) => {
     const send: typeof fetch = async (url, { method = 'GET', headers, body } = {}) => {
-      const answer = await http.request<Buffer>({
+      const answer = await http.request<Buffer<ArrayBuffer>>({
         url: String(url),
         method,
         // s3mini never signs this header, and Ceph refuses a request that has it unsigned. With

@@ -3,7 +3,7 @@
  * of a 10 ms timer, since the last request for the metrics. That timer would double the load of an
  * idle process. So it runs only while somebody reads the metrics, and slower in an idle process.
  */
-import { type Histogram, monitorEventLoopDelay } from 'node:perf_hooks'
+import { type Histogram, monitorEventLoopDelay, performance } from 'node:perf_hooks'
 import { Gauge, type Registry } from 'prom-client'
 
 const periodMs = 10

@@ -2,6 +2,7 @@
  * The metrics of a process, which /metrics shows. They include those of Node (memory, event loop,
  * garbage collection).
  */
+import { performance } from 'node:perf_hooks'
 import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client'
 import { replaceLagMetrics } from './event-loop-lag.ts'
 

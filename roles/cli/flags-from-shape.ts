@@ -20,7 +20,10 @@ import { wholeNumber } from './program.ts'
  */
 export type Input = string | InputDetails
 
-/** Each of these replaces what the schema says. An input that is not in the shape needs `as`. */
+/**
+ * Each of these replaces what the schema says. Without a field in the shape, an argument is
+ * mandatory unless it has a default, and a flag has no value.
+ */
 export type InputDetails = {
   readonly help?: string
   /** As the help shows it: `--seller <id>` for a flag, `<order>` or `[file]` for an argument. */
@@ -117,13 +120,14 @@ const dashed = (field: string): string => field.replace(/[A-Z]/g, (big) => `-${b
 
 function argumentOf(field: string, details: Details): Argument {
   const name = dashed(field) + (details.repeats ? '...' : '')
-  const spelling = details.as ?? (details.required ? `<${name}>` : `[${name}]`)
+  const { required = details.default === undefined } = details
+  const spelling = details.as ?? (required ? `<${name}>` : `[${name}]`)
   const argument = new Argument(spelling, details.help)
   return withValues(argument, details, argument.variadic)
 }
 
 function optionOf(field: string, details: Details): Option {
-  const { type = 'string', required = false, repeats = false, conflicts = [] } = details
+  const { type = 'boolean', required = false, repeats = false, conflicts = [] } = details
   const value = { boolean: '', integer: ' <n>', enum: ` <${dashed(field)}>` }[type] ?? ' <text>'
   const option = new Option(details.as ?? `--${dashed(field)}${value}`, details.help)
   option.makeOptionMandatory(required).conflicts(conflicts)

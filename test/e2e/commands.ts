@@ -6,7 +6,14 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { join } from 'node:path'
 import { Command, CommanderError } from 'commander'
 import { addAuditCommand } from '../../operations/audit/command-line.ts'
-import { addPurchaseCommands } from '../../operations/cli/purchases/command-line.ts'
+import {
+  addModerationCommands,
+  addMoneyCommands,
+  addOfficeCommands,
+  addPurchaseCommands,
+  addRecordCommands,
+  addSettingsCommands,
+} from '../../operations/cli/command-line.ts'
 import { existingCluster } from '../../operations/cluster/cluster.ts'
 import {
   addFaultCommands,
@@ -20,10 +27,6 @@ import { withPurchases } from '../../operations/cluster/status/warned.ts'
 import { readStatus } from '../../operations/cluster/status/status.ts'
 import { findCurrency, findServers } from '../../operations/cluster/servers.ts'
 import { addConsortiumCommands } from '../../operations/cli/consortium/command-line.ts'
-import { addModerationCommands } from '../../operations/cli/moderation/command-line.ts'
-import { addMoneyCommands } from '../../operations/cli/money/command-line.ts'
-import { addOfficeCommands, addRecordCommands } from '../../operations/cli/command-line.ts'
-import { addSettingsCommands } from '../../operations/cli/settings/command-line.ts'
 import { addSettleCommand } from '../../operations/settle/command-line.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import type { ServerFlags } from '../../roles/cli/run.ts'

@@ -6,9 +6,7 @@ import { expectTypeOf } from 'vitest'
 import { z } from 'zod'
 import * as cart from '../../buyer/api/operations/cart.ts'
 import type { OfficeClient } from '../../office/api/client.ts'
-import { operationsOf } from '../../office/api/operations/define.ts'
-import * as items from '../../office/api/operations/items.ts'
-import type { Routes } from '../../office/server/routes.ts'
+import { operationsOf } from '../../office/work/define.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { type AnswerOf, defineOperation } from '../../platform/http/operation.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
@@ -28,11 +26,6 @@ export function declarations() {
   defineOperation({ ...show, path: '/v1/things/{id}' })
   // @ts-expect-error A misspelt property.
   defineOperation({ ...show, path: '/v1/things', sesion: true })
-
-  const ofOffice = { method: 'get', path: '/v1/things', id: 'list', summary: 'List' } as const
-  operationsOf('Tests')({ ...ofOffice, answer: z.string() })
-  // @ts-expect-error The office has `answer` instead.
-  operationsOf('Tests')({ ...ofOffice, replies: {} })
 }
 
 export function handlers(api: Api, order: OrderBody) {
@@ -64,12 +57,24 @@ export function handlers(api: Api, order: OrderBody) {
   api.operation(cart.showCart, async () => ({ body: order }))
 }
 
-export function officeHandlers(route: Routes, changed: AnswerOf<typeof items.hideItem>) {
-  route(items.hideItem, async () => changed)
+export function officeDeclarations() {
+  const define = operationsOf('Tests')
+  const list = { route: 'GET /v1/things', summary: 'List' } as const
+  const answer = z.string()
+  const query = z.strictObject({ limit: z.number().default(20) })
+  define({ ...list, query, answer, run: async (_, { limit }) => limit.toFixed() })
+  // @ts-expect-error The office has `answer` instead.
+  define({ ...list, replies: {}, run: async () => {} })
+  // @ts-expect-error The path has no such name.
+  define({ ...list, params: z.strictObject({ id: z.string() }), run: async () => {} })
   // @ts-expect-error A wrong body.
-  route(items.hideItem, async () => 'nonsense')
+  define({ ...list, answer, run: async () => 7 })
   // @ts-expect-error No body.
-  route(items.hideItem, async () => undefined)
+  define({ ...list, answer, run: async () => undefined })
+  const command = { name: 'list', description: 'list them' }
+  define({ ...list, query, run: async () => {}, command: { ...command, flags: { limit: '' } } })
+  // @ts-expect-error A flag without a field.
+  define({ ...list, query, run: async () => {}, command: { ...command, flags: { limt: '' } } })
 }
 
 export async function clients(api: ApiClient, { call: office }: OfficeClient) {

@@ -7,7 +7,7 @@ import { withOffice } from '../../../operations/cluster/office/calls.ts'
 import { password } from '../../../operations/demo/people.ts'
 import { createOfficeClient, type OfficeClient } from '../../../office/api/client.ts'
 import { commandLineCall } from '../../../office/work/office.ts'
-import { addOperator } from '../../../office/work/operators.ts'
+import { createOperator } from '../../../office/work/operators.ts'
 import { basePortOption, benchmark, type Report, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
 import type { NewCluster } from '../marketplace/cluster.ts'
@@ -51,7 +51,7 @@ async function openSide(purchases: number, basePort: number, scope: Scope): Prom
   const cluster = newSmallestCluster(scope)
   const target = await cluster.start(basePort)
   const login = { username: 'bench', password }
-  await withOffice(target.cluster, (office) => addOperator(commandLineCall(office), login))
+  await withOffice(target.cluster, (office) => createOperator(commandLineCall(office), login))
   const history = await fillHistory(target, purchases, scope.signal)
   const office = createOfficeClient({
     servers: [cluster.office],

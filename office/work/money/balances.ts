@@ -1,31 +1,48 @@
-/** One seller's balance and ledger, and what operators decide about it. Seller 0 is the house. */
+/** One seller's balance and ledger. Seller 0 is the marketplace itself. */
+import { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
 import { HOUSE_SELLER } from '../../../common/ids.ts'
 import type { PayoutObstacle } from '../../../common/ledger/payouts.ts'
-import { parsePercent, percentOf } from '../../../common/ledger/rates.ts'
-import { formatMoney } from '../../../common/money.ts'
+import { percentOf } from '../../../common/ledger/rates.ts'
 import type { Balance__Output, BankAccount__Output } from '../../../db-products/api.ts'
-import type { PageBody } from '../../../roles/api/bodies.ts'
-import { nextRead } from '../../../roles/server/accounts/file-sender.ts'
-import type { WriteContext } from '../../../roles/server/groups.ts'
-import { given, timeOf } from '../../../roles/server/wire.ts'
-import type { LedgerEntryBody } from '../../../seller/api/money-bodies.ts'
-import { newLegalDetails } from '../../../seller/api/money-requests.ts'
+import { page } from '../../../roles/api/bodies.ts'
 import {
-  bankBody,
-  entryBody,
-  legalBody,
-  legalMessage,
-  waitOf,
-} from '../../../seller/server/money/messages.ts'
+  describeFields,
+  figure,
+  moneyColumn,
+  printResult,
+  type ShownColumn,
+  shownTime,
+} from '../../../roles/cli/output.ts'
+import { nextRead } from '../../../roles/server/accounts/file-sender.ts'
+import { given, timeOf } from '../../../roles/server/wire.ts'
+import { ledgerEntry } from '../../../seller/api/money-bodies.ts'
+import { month } from '../../../seller/api/money-fields.ts'
+import { entryColumns, writeCsv } from '../../../seller/cli/money/lists.ts'
+import { bankBody, entryBody, legalBody, waitOf } from '../../../seller/server/money/messages.ts'
 import { statementOf } from '../../../seller/server/money/statement.ts'
-import type { HouseDetailsBody, ManagedBalanceBody } from '../../api/money/bodies.ts'
-import * as requests from '../../api/money/requests.ts'
-import { type CursorQuery, numbered, page } from '../../api/requests.ts'
+import * as body from '../../api/money/bodies.ts'
+import type { ManagedBalanceBody } from '../../api/money/bodies.ts'
+import { balanceKey, sellerId } from '../../api/money/requests.ts'
+import { leftOutTexts } from '../../api/money/words.ts'
+import * as requests from '../../api/requests.ts'
+import type { Connection } from '../../cli/command.ts'
+import { wordsColumn } from '../../cli/columns.ts'
+import {
+  byId,
+  bySeller,
+  fileArgument,
+  moneyText,
+  payeeColumn,
+  payeeText,
+  type TypedSeller,
+} from '../../cli/terms.ts'
+import { csvFile, operationsOf } from '../define.ts'
 import { lookUpNames, type NameOf, sellerOf } from '../names.ts'
 import { checked, type OfficeCall, pageOf } from '../office.ts'
-import { finishing, withAuditLog } from '../audit-log.ts'
-import { moneyAt, readBalances, totalsBody } from './sums.ts'
+import { readBalances, totalsBody } from './sums.ts'
+
+const define = operationsOf('Balances')
 
 export function datedBankBody(bank: BankAccount__Output | null): ManagedBalanceBody['bank'] {
   const body = bankBody(bank)
@@ -51,54 +68,120 @@ function balanceBody(
   }
 }
 
-/** Those with an entry in their ledger, by the id of the seller. */
-export async function listBalances(
-  call: OfficeCall,
-  filters: CursorQuery = {},
-): Promise<PageBody<ManagedBalanceBody>> {
-  const query = checked(page, filters)
-  const { cursor: after } = checked(requests.afterSeller, { cursor: query.cursor || 0 })
-  const { balances, hasMore } = await readBalances(call, after, query.limit)
-  const nameOf = await lookUpNames(call, balances.map(sellerOf))
-  const bodies = balances.map((balance) => balanceBody(call, balance, nameOf))
-  return pageOf(bodies, '/v1/balances', query, hasMore ? String(balances.at(-1)?.sellerId) : '')
-}
+const afterSeller = z.strictObject({ cursor: sellerId })
 
-/** ACCOUNT_NOT_FOUND, unless a restore has lost the account and left money in its ledger. */
-export async function getBalance(call: OfficeCall, id: number): Promise<ManagedBalanceBody> {
-  const sellerId = checked(requests.balanceKey, { id }).id
-  const [balance, nameOf] = await Promise.all([
-    call.office.products.getBalance({ context: {}, sellerId }, call.withDeadline()),
-    lookUpNames(call, [sellerOf({ sellerId })]),
-  ])
-  const body = balanceBody(call, balance, nameOf)
-  const hasMoney = Object.values(balance.totals ?? {}).some((amount) => amount !== 0)
-  if (body.seller !== null || sellerId === HOUSE_SELLER || hasMoney) return body
-  throw new AppError('ACCOUNT_NOT_FOUND', { message: `There is no seller ${sellerId}.` })
-}
+const balanceColumns: readonly ShownColumn<ManagedBalanceBody>[] = [
+  figure('id', ({ sellerId }) => sellerId),
+  payeeColumn,
+  moneyColumn('pending', ({ pending }) => pending),
+  moneyColumn('available', ({ available }) => available),
+  moneyColumn('in transit', ({ inTransit }) => inTransit),
+  { ...moneyColumn('paid out', ({ paidOut }) => paidOut), mayDrop: true },
+  wordsColumn('left out of runs', ({ obstacle }) => (obstacle ? leftOutTexts[obstacle] : '')),
+]
 
-/** Newest first. ACCOUNT_NOT_FOUND. */
-export async function listEntries(
-  call: OfficeCall,
-  id: number,
-  filters: CursorQuery = {},
-): Promise<PageBody<LedgerEntryBody>> {
-  const query = checked(page, filters)
-  const { products, config } = call.office
-  const { sellerId } = await getBalance(call, id)
-  const request = { context: {}, sellerId, newestFirst: true, ...given(query) }
-  const { entries, nextCursor } = await products.listEntries(request, call.withDeadline())
-  const bodies = entries.map((entry) => entryBody(entry, config.currency))
-  return pageOf(bodies, `/v1/balances/${sellerId}/entries`, query, nextCursor)
-}
+/** By the id of the seller. */
+export const listBalances = define({
+  route: 'GET /v1/balances',
+  summary: 'List the balances of the sellers whose ledger has an entry',
+  query: requests.page,
+  answer: page(body.balance),
+  async run(call, query) {
+    const { cursor: after } = checked(afterSeller, { cursor: query.cursor || 0 })
+    const { balances, hasMore } = await readBalances(call, after, query.limit)
+    const nameOf = await lookUpNames(call, balances.map(sellerOf))
+    const bodies = balances.map((balance) => balanceBody(call, balance, nameOf))
+    return pageOf(bodies, '/v1/balances', query, hasMore ? String(balances.at(-1)?.sellerId) : '')
+  },
+  command: {
+    name: 'list',
+    description: 'list the balances of sellers',
+    list: { columns: balanceColumns, whenEmpty: 'No seller has a balance yet.' },
+  },
+})
+
+/** It also finds a seller whose account a restore has lost, if money is left in its ledger. */
+export const getBalance = define({
+  route: 'GET /v1/balances/{id}',
+  summary: "Show a seller's balance, bank account and legal details",
+  description: 'Seller 0 is the marketplace itself.',
+  params: balanceKey,
+  answer: body.balance,
+  problems: ['ACCOUNT_NOT_FOUND'],
+  async run(call, { id: sellerId }) {
+    const [balance, nameOf] = await Promise.all([
+      call.office.products.getBalance({ context: {}, sellerId }, call.withDeadline()),
+      lookUpNames(call, [sellerOf({ sellerId })]),
+    ])
+    const body = balanceBody(call, balance, nameOf)
+    const hasMoney = Object.values(balance.totals ?? {}).some((amount) => amount !== 0)
+    if (body.seller !== null || sellerId === HOUSE_SELLER || hasMoney) return body
+    throw new AppError('ACCOUNT_NOT_FOUND', { message: `There is no seller ${sellerId}.` })
+  },
+  command: {
+    name: 'show',
+    description: "show a seller's balance and bank account",
+    arguments: { seller: '' },
+    flags: { byId },
+    input: bySeller,
+    print(balance, connection) {
+      const { bank, obstacle, payoutsWaitUntil } = balance
+      const money = moneyText.bind(undefined, connection)
+      const fields = describeFields({
+        seller: `${payeeText(balance)} (id ${balance.sellerId})`,
+        pending: money(balance.pending),
+        available: money(balance.available),
+        'in transit': money(balance.inTransit),
+        'paid out': money(balance.paidOut),
+        ...(balance.atPickup.amount !== 0 && { 'taken at pickups': money(balance.atPickup) }),
+        ...(balance.paidIn.amount !== 0 && { 'paid to you': money(balance.paidIn) }),
+        commission: `${money(balance.commission)} so far, and now ${balance.commissionPercent} %`,
+        'bank account': bank
+          ? [
+              bank.holder,
+              `${bank.number} ${bank.bankCode}`.trim(),
+              `since ${shownTime(bank.setAt)}`,
+            ]
+          : 'none',
+        ...(obstacle && { 'left out of runs': leftOutTexts[obstacle] }),
+        ...(payoutsWaitUntil && { 'payouts wait until': shownTime(payoutsWaitUntil) }),
+      })
+      printResult(connection, balance, fields)
+    },
+  },
+})
+
+export const listEntries = define({
+  route: 'GET /v1/balances/{id}/entries',
+  summary: "List the entries of a seller's ledger, newest first",
+  params: balanceKey,
+  query: requests.page,
+  answer: page(ledgerEntry),
+  problems: ['ACCOUNT_NOT_FOUND'],
+  async run(call, { id, ...query }) {
+    const { products, config } = call.office
+    const { sellerId } = await getBalance.perform(call, { id })
+    const request = { context: {}, sellerId, newestFirst: true, ...given(query) }
+    const { entries, nextCursor } = await products.listEntries(request, call.withDeadline())
+    const bodies = entries.map((entry) => entryBody(entry, config.currency))
+    return pageOf(bodies, `/v1/balances/${sellerId}/entries`, query, nextCursor)
+  },
+  command: {
+    name: 'ledger',
+    description: "list what has changed a seller's balance",
+    arguments: { seller: '' },
+    flags: { byId },
+    input: bySeller,
+    list: { columns: entryColumns, whenEmpty: 'This ledger has no entry yet.' },
+  },
+})
 
 /** The CSV file that the seller gets, in pieces. ACCOUNT_NOT_FOUND. */
-export async function* sellerStatement(
+async function* sellerStatement(
   call: OfficeCall,
-  key: { readonly id: number; readonly month: string },
+  { id: sellerId, month }: { readonly id: number; readonly month: string },
 ): AsyncGenerator<string> {
-  const { id: sellerId, month } = checked(requests.statementKey, key)
-  await getBalance(call, sellerId)
+  await getBalance.perform(call, { id: sellerId })
   const { products, config } = call.office
   const withDeadline = () => nextRead(call.withDeadline().deadline)
   const { currency, currencyDecimals, isPublic } = config
@@ -106,89 +189,25 @@ export async function* sellerStatement(
   yield* statementOf({ sellerId, month }, source)
 }
 
-type Change = {
-  readonly action: string
-  readonly note: string
-  write(request: { readonly context: WriteContext; readonly sellerId: number }): Promise<unknown>
-}
-
-export async function changeBalance(
-  call: OfficeCall,
-  id: number,
-  { action, note, write }: Change,
-): Promise<ManagedBalanceBody> {
-  const { sellerId } = await getBalance(call, checked(numbered, { id }).id)
-  const entry = { action, subject: `seller ${sellerId}`, note, account: sellerOf({ sellerId }) }
-  await withAuditLog(call, entry, ({ context }) => write({ context: context('change'), sellerId }))
-  return await finishing('It is done.', () => getBalance(call, sellerId))
-}
-
-/** For later sales. Without a percentage: that of the marketplace. ACCOUNT_NOT_FOUND. */
-export async function setCommission(
-  call: OfficeCall,
-  sellerId: number,
-  percent: number | undefined,
-): Promise<ManagedBalanceBody> {
-  const own = percent === undefined ? undefined : checked(requests.commission, { percent }).percent
-  const rate = given({ commissionPpm: own === undefined ? own : parsePercent(String(own)) })
-  return await changeBalance(call, sellerId, {
-    action: own === undefined ? 'reset commission' : 'set commission',
-    note: own === undefined ? '' : `${own} %`,
-    write: (request) =>
-      call.office.products.setCommission({ ...request, ...rate }, call.withDeadline()),
-  })
-}
-
-/** Adds to what is available, at the cost of the marketplace. ACCOUNT_NOT_FOUND. */
-export async function adjustBalance(
-  call: OfficeCall,
-  sellerId: number,
-  request: requests.AdjustmentRequest,
-): Promise<ManagedBalanceBody> {
-  const { amount, reason } = checked(requests.adjustment, request)
-  const { products, config } = call.office
-  return await changeBalance(call, sellerId, {
-    action: 'adjust balance',
-    note: `${formatMoney(moneyAt(call)(amount), config.currencyDecimals)}: ${reason}`,
-    write: (write) =>
-      products.adjustBalance({ ...write, amount, note: reason }, call.withDeadline()),
-  })
-}
-
-/** Ends the wait after a change of the bank account. ACCOUNT_NOT_FOUND, PAYOUT_REFUSED. */
-export async function releaseBankAccount(
-  call: OfficeCall,
-  sellerId: number,
-  request: requests.ReleaseRequest,
-): Promise<ManagedBalanceBody> {
-  const { number } = checked(requests.release, request)
-  return await changeBalance(call, sellerId, {
-    action: 'release bank account',
-    note: `ending in ${number.slice(-4)}`,
-    write: (write) =>
-      call.office.products.releaseBankAccount({ ...write, number }, call.withDeadline()),
-  })
-}
-
-export async function getLegalDetails(call: OfficeCall): Promise<HouseDetailsBody> {
-  return { legal: (await getBalance(call, HOUSE_SELLER)).legal }
-}
-
-/** For the receipts of later sales of the marketplace's own items. */
-export async function setLegalDetails(
-  call: OfficeCall,
-  request: requests.LegalDetailsRequest,
-): Promise<HouseDetailsBody> {
-  const details = checked(newLegalDetails, request)
-  const legal = legalMessage(details)
-  const note = `${details.name}, ${details.taxPercent} % of tax`
-  await withAuditLog(
-    call,
-    { action: 'set legal details', subject: 'settings', note },
-    ({ context }) => {
-      const write = { context: context('legal'), sellerId: HOUSE_SELLER, legal }
-      return call.office.products.setLegalDetails(write, call.withDeadline())
-    },
-  )
-  return { legal: legalBody(legal) }
-}
+export const getSellerStatement = define({
+  route: 'GET /v1/balances/{id}/statements/{month}',
+  summary: "Download a seller's statement of a month, as the seller gets it",
+  description: 'If reading fails midway, the connection is closed before the row `closing`.',
+  params: balanceKey.extend({ month }),
+  answer: csvFile,
+  problems: ['ACCOUNT_NOT_FOUND'],
+  run: async (call, key) => ({
+    name: `statement-${key.id}-${key.month}.csv`,
+    pieces: sellerStatement(call, key),
+  }),
+  command: {
+    name: 'statement',
+    description: "write a seller's entries of a month as CSV",
+    arguments: { seller: '', month: 'in UTC, as in 2026-03', file: fileArgument },
+    flags: { byId },
+    input: (typed: TypedSeller & { readonly file: string }, connection: Connection) =>
+      bySeller(typed, connection),
+    print: ({ pieces }, connection, { month, file }) =>
+      writeCsv(connection, pieces, { about: `the statement of ${month}`, result: { month, file } }),
+  },
+})

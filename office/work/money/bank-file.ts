@@ -1,19 +1,20 @@
 /** Hands out files for the bank. Whoever has one can pay, so nobody gets one unnoticed. */
+import type { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import type { Balance__Output, Payout__Output } from '../../../db-products/api.ts'
 import { invalid } from '../../../platform/http/route.ts'
-import type {
-  BankFileBody,
-  BankWarningBody,
-  FetchBody,
-  RunDetailBody,
-} from '../../api/money/bodies.ts'
-import * as requests from '../../api/money/requests.ts'
+import { describeFields, printResult, say, shownTime } from '../../../roles/cli/output.ts'
+import * as body from '../../api/money/bodies.ts'
+import type { BankFileBody, BankWarningBody, FetchBody } from '../../api/money/bodies.ts'
+import { fileRequest, runKey } from '../../api/money/requests.ts'
 import { RECENT_CHANGE_DAYS } from '../../api/money/words.ts'
-import { lookUpNames, sellerOf } from '../names.ts'
-import { checked, type OfficeCall } from '../office.ts'
+import { countText, finishText, sayWarnings, stateOf } from '../../cli/payouts.ts'
+import { moneyText } from '../../cli/terms.ts'
 import { finishing, withAuditLog } from '../audit-log.ts'
+import { operationsOf } from '../define.ts'
+import { lookUpNames, sellerOf } from '../names.ts'
+import type { OfficeCall } from '../office.ts'
 import { bankFilesOf, debtorOf } from './bank-formats.ts'
 import {
   abandonFetches,
@@ -32,26 +33,62 @@ import { requireClearRun } from './going-live.ts'
 import { readRun, requireUnlocked, runBody } from './runs.ts'
 import { readBalances } from './sums.ts'
 
+const define = operationsOf('Payouts')
+
 const refusal = (message: string): AppError => new AppError('PAYOUT_REFUSED', { message })
 
-/** With what the operator should know before fetching a file. PAYOUT_NOT_FOUND. */
-export async function getRun(call: OfficeCall, id: string): Promise<RunDetailBody> {
-  const { run, fetches, payouts } = await readFiled(call, checked(requests.runKey, { id }).id)
-  const warnings = await warningsAbout(call, payouts.filter(isOpen))
-  return { run: runBody(call, run), ...filesBody(call, payouts), fetches: [...fetches], warnings }
-}
+export const getRun = define({
+  route: 'GET /v1/payout-runs/{id}',
+  summary: 'Show a run, its files, who has fetched them, and which payouts need a second look',
+  params: runKey,
+  answer: body.runDetail,
+  problems: ['PAYOUT_NOT_FOUND'],
+  async run(call, { id }) {
+    const { run, fetches, payouts } = await readFiled(call, id)
+    const warnings = await warningsAbout(call, payouts.filter(isOpen))
+    return { run: runBody(call, run), ...filesBody(call, payouts), fetches: [...fetches], warnings }
+  },
+  command: {
+    name: 'show',
+    description: 'show a run, its files, and who has fetched them',
+    arguments: { id: { as: '<run>' } },
+    print(found, connection) {
+      const { run, fetches, files, unfiled } = found
+      const counts = Object.entries(run.counts).filter(([, { payouts }]) => payouts > 0)
+      const fields = describeFields({
+        run: run.id,
+        'made at': shownTime(run.madeAt),
+        state: stateOf(run),
+        ...(run.minimum.amount > 1 && { minimum: moneyText(connection, run.minimum) }),
+        ...Object.fromEntries(
+          counts.map(([state, count]) => [state, countText(connection, count)]),
+        ),
+        ...Object.fromEntries(
+          files.map(({ name, total, open }) => [
+            name,
+            `${countText(connection, total)}, ${open.payouts} open`,
+          ]),
+        ),
+        ...(unfiled.payouts > 0 && { 'in no file': countText(connection, unfiled) }),
+        file: fetches.length > 0 ? fetchesText(run.id, fetches) : 'The record has no fetch.',
+      })
+      printResult(connection, found, fields)
+      sayWarnings(found.warnings)
+      if (stateOf(run) === 'interrupted') say(finishText(run.id))
+    },
+  },
+})
 
 /**
  * For a complete run. file-plan.ts says which payouts the file has. `check` gets the names of the
  * file and its rest before anything is stored. PAYOUT_NOT_FOUND, PAYOUT_REFUSED, PAYOUTS_LOCKED.
  */
-export async function fetchBankFile(
+export async function handOutBankFile(
   call: OfficeCall,
-  runId: string,
-  request: requests.FetchingRequest = {},
+  { id: runId, ...request }: z.output<typeof fileRequest> & { readonly id: string },
   check?: (names: readonly string[]) => void,
 ): Promise<BankFileBody> {
-  const { lastFetch, sepa, plain, ...wanted } = checked(requests.fetching, request)
+  const { lastFetch, sepa, plain, ...wanted } = request
   if (wanted.file !== undefined && wanted.replaces !== undefined) {
     throw invalid([{ path: 'file', message: 'must be left out if a file is replaced' }])
   }
@@ -174,3 +211,16 @@ async function warningsAbout(
   const nameOf = await lookUpNames(call, found.map(sellerOf))
   return found.map(({ sellerId, ...one }) => ({ ...one, seller: nameOf(sellerOf({ sellerId })) }))
 }
+
+export const fetchBankFile = define({
+  route: 'POST /v1/payout-runs/{id}/file',
+  summary: 'Fetch a file for the bank, with the open payouts of a run that are in no file yet',
+  description:
+    'If there are none, `lastFetch` fetches a file again. Only `replaces` puts a payout into a ' +
+    'second file.',
+  params: runKey,
+  body: fileRequest,
+  answer: body.bankFile,
+  problems: ['PAYOUT_NOT_FOUND', 'PAYOUT_REFUSED', 'PAYOUTS_LOCKED'],
+  run: (call, fields) => handOutBankFile(call, fields),
+})

@@ -1,20 +1,31 @@
 /** Refunds and disputes at Stripe that need the operator. Only Stripe has them, so it is asked. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { modeOfKey } from '../../../purchases/payments/other-mode.ts'
-import { noteBounce, type Remedy as Ending } from '../../../purchases/reconcile/bounces.ts'
-import { noteDispute } from '../../../purchases/reconcile/disputes.ts'
+import { z } from 'zod'
 import { AppError, messageOf } from '../../../common/errors.ts'
 import type { Mode } from '../../../common/ledger/modes.ts'
+import { orderLimits } from '../../../common/orders/orders.ts'
 import { DAY_MS } from '../../../common/time.ts'
 import type { ProblemWatch } from '../../../integrations/stripe/problem-watch.ts'
 import type { StripeProblem } from '../../../integrations/stripe/problems.ts'
 import type { StripeRecords } from '../../../integrations/stripe/records.ts'
+import { modeOfKey } from '../../../purchases/payments/other-mode.ts'
+import { noteBounce, type Remedy as Ending } from '../../../purchases/reconcile/bounces.ts'
+import { noteDispute } from '../../../purchases/reconcile/disputes.ts'
+import { optionalFormText } from '../../../roles/api/order-fields.ts'
+import { printResult } from '../../../roles/cli/output.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
-import type { PaymentProblemBody, PaymentProblemsBody } from '../../api/money/bodies.ts'
-import * as requests from '../../api/money/requests.ts'
+import {
+  type PaymentProblemBody,
+  paymentProblems,
+  type PaymentProblemsBody,
+} from '../../api/money/bodies.ts'
 import { PROBLEM_DAYS } from '../../api/money/words.ts'
-import { checked, type Office, type OfficeCall } from '../office.ts'
+import * as requests from '../../api/requests.ts'
 import { withAuditLog } from '../audit-log.ts'
+import { operationsOf } from '../define.ts'
+import type { Office, OfficeCall } from '../office.ts'
+
+const define = operationsOf('Problems at Stripe')
 
 /** Below the time after which the office's client gives up an attempt. */
 const STRIPE_WITHIN_MS = 15_000
@@ -109,10 +120,17 @@ const kinds = {
   dispute: 'dispute',
 } as const satisfies Record<StripeProblem['kind'], PaymentProblemBody['kind']>
 
-/** Newest first, with all disputes. It waits only briefly for the refunds. PAYMENT_UNAVAILABLE. */
-export function listPaymentProblems({ office }: OfficeCall): Promise<PaymentProblemsBody> {
-  return list(office, (reading) => atMost(REFUNDS_WAIT_MS, reading.catch(warnAt(office))))
-}
+/** Newest first, with all disputes. It waits only briefly for the refunds. */
+export const listPaymentProblems = define({
+  route: 'GET /v1/payment-problems',
+  summary: 'List disputes, and refunds that are pending, have failed or were made at Stripe',
+  description: `Those of the last ${PROBLEM_DAYS} days, as Stripe tells them now. Disputes never wait for refunds.`,
+  answer: paymentProblems,
+  problems: ['PAYMENT_UNAVAILABLE'],
+  run({ office }) {
+    return list(office, (reading) => atMost(REFUNDS_WAIT_MS, reading.catch(warnAt(office))))
+  },
+})
 
 /** For a command, which has no later chance: it waits for all refunds. PAYMENT_UNAVAILABLE. */
 export function awaitPaymentProblems({ office }: OfficeCall): Promise<PaymentProblemsBody> {
@@ -153,10 +171,9 @@ type Remedy<Result> = {
 
 async function remedy<Result>(
   call: OfficeCall,
-  given: string,
+  id: string,
   { action, note, ending, work }: Remedy<Result>,
 ): Promise<Result> {
-  const { id } = checked(requests.problemKey, { id: given })
   const { office } = call
   const { stripe } = office
   if (stripe === undefined) {
@@ -177,7 +194,7 @@ async function remedy<Result>(
 }
 
 /** Once for each failed refund. False: that was done before. REFUND_NOT_FOUND, NOT_REFUNDABLE. */
-export function payRefundAgain(call: OfficeCall, id: string): Promise<boolean> {
+export function beginSecondRefund(call: OfficeCall, id: string): Promise<boolean> {
   return remedy(call, id, {
     action: 'pay refund again',
     note: '',
@@ -186,17 +203,50 @@ export function payRefundAgain(call: OfficeCall, id: string): Promise<boolean> {
   })
 }
 
-/** It is listed again only if its status changes. REFUND_NOT_FOUND. */
-export async function dismissPaymentProblem(
-  call: OfficeCall,
-  id: string,
-  request: requests.DismissalRequest = {},
-): Promise<void> {
-  const { note, reference } = checked(requests.dismissal, request)
-  await remedy(call, id, {
-    action: 'dismiss payment problem',
-    note,
-    ending: reference ? { outcome: 'recorded', text: reference } : undefined,
-    work: (stripe, id) => stripe.dismiss(id, inTime()),
-  })
-}
+const problemKey = z.strictObject({
+  id: z.string().regex(/^\w{1,150}$/, { error: 'must be an id of Stripe, such as re_1Nv0' }),
+})
+
+export const dismissPaymentProblem = define({
+  route: 'POST /v1/payment-problems/{id}/dismiss',
+  summary: 'Take a problem off the list, until its status changes',
+  description: 'The order of a failed refund then says that it was paid in another way.',
+  params: problemKey,
+  body: requests.withNote.extend({
+    reference: optionalFormText(orderLimits.reference, 'Bank transfer 2027-0142').meta({
+      description:
+        'For a failed refund: that of the other payment. The buyer and the seller see it.',
+    }),
+  }),
+  problems: ['REFUND_NOT_FOUND', 'PAYMENT_UNAVAILABLE'],
+  async run(call, { id, note, reference }) {
+    await remedy(call, id, {
+      action: 'dismiss payment problem',
+      note,
+      ending: reference ? { outcome: 'recorded', text: reference } : undefined,
+      work: (stripe, id) => stripe.dismiss(id, inTime()),
+    })
+  },
+  command: {
+    name: 'dismiss',
+    description: 'take one off the list, until its status changes',
+    arguments: { id: '' },
+    flags: {
+      note: { help: 'what you have done; only for the record', default: '' },
+      reference: 'for a failed refund: that of your own payment; the buyer sees it',
+    },
+    print: (_, connection, { id }) =>
+      printResult(connection, { id }, `${id} is off the list, until its status changes.`),
+  },
+})
+
+export const payRefundAgain = define({
+  route: 'POST /v1/payment-problems/{id}/pay-again',
+  summary: 'Pay a refund again that has failed',
+  description: 'This only begins the refund. If it fails, too, it is listed as another problem.',
+  params: problemKey,
+  problems: ['REFUND_NOT_FOUND', 'NOT_REFUNDABLE', 'PAYMENT_UNAVAILABLE'],
+  async run(call, { id }) {
+    await beginSecondRefund(call, id)
+  },
+})

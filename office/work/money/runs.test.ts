@@ -6,7 +6,7 @@ import { fakeRecord } from '../audit-log.fixture.ts'
 import { commandLineCall, type Office } from '../office.ts'
 import { fetchBankFile, getRun } from './bank-file.ts'
 import type { Move } from './fetches.ts'
-import { cancelPayout, markRunPaid } from './payouts.ts'
+import { cancelPayout, markRunPaid } from './marks.ts'
 import { finishRun, makeRun } from './runs.ts'
 
 type NewFetch = { serial: number; lastFetch: number; files: string[]; moves: Move[] }
@@ -101,17 +101,19 @@ describe.each([1, 2, 3])('a run that is interrupted after %i of 4 steps', (steps
     const { market, newCall } = newMarket()
     const call = newCall()
     market.stepsUntilCrash = steps
-    await expect(makeRun(call)).rejects.toMatchObject({ definite: false })
+    await expect(makeRun.perform(call)).rejects.toMatchObject({ definite: false })
     market.stepsUntilCrash = Infinity
     return { market, newCall, call, id: market.payouts[0]?.runId ?? '' }
   }
 
   it('has no file and cannot be paid, until somebody finishes it [M11]', async () => {
     const { newCall, id } = await interrupted()
-    await expect(fetchBankFile(newCall(), id)).rejects.toThrow('Finish it first')
-    await expect(markRunPaid(newCall(), id, { reference: 'A' })).rejects.toThrow('was interrupted')
-    expect((await finishRun(newCall(), id)).run.isComplete).toBe(true)
-    const { text } = await fetchBankFile(newCall(), id)
+    await expect(fetchBankFile.perform(newCall(), { id })).rejects.toThrow('Finish it first')
+    await expect(markRunPaid.perform(newCall(), { id, reference: 'A' })).rejects.toThrow(
+      'was interrupted',
+    )
+    expect((await finishRun.perform(newCall(), { id })).run.isComplete).toBe(true)
+    const { text } = await fetchBankFile.perform(newCall(), { id })
     expect(text.split('\r\n').slice(1, -1)).toEqual(
       [1, 2, 3, 4].map((seller) => `${id}-${seller},Ada,AB12,,0.100,KWD`),
     )
@@ -119,63 +121,73 @@ describe.each([1, 2, 3])('a run that is interrupted after %i of 4 steps', (steps
 
   it('is finished by a repeat of its request [M11]', async () => {
     const { call, id } = await interrupted()
-    expect((await makeRun(call)).run).toMatchObject({ id, isComplete: true, total: { payouts: 4 } })
+    expect((await makeRun.perform(call)).run).toMatchObject({
+      id,
+      isComplete: true,
+      total: { payouts: 4 },
+    })
   })
 })
 
 it('no group begins a run while any is locked [M13]', async () => {
   const { market, newCall } = newMarket()
   market.isLocked = true
-  await expect(makeRun(newCall())).rejects.toMatchObject({ code: 'PAYOUTS_LOCKED' })
+  await expect(makeRun.perform(newCall())).rejects.toMatchObject({ code: 'PAYOUTS_LOCKED' })
   expect(market.payouts).toEqual([])
 })
 
 it('no file has a payout whose cancellation may still take effect [M11]', async () => {
   const { newCall } = newMarket()
-  const { id } = (await makeRun(newCall())).run
-  await expect(cancelPayout(newCall(), `${id}-2`, { reason: 'No.' })).rejects.toThrow()
-  await expect(fetchBankFile(newCall(), id)).rejects.toThrow(`begun to cancel payout ${id}-2`)
+  const { id } = (await makeRun.perform(newCall())).run
+  await expect(cancelPayout.perform(newCall(), { id: `${id}-2`, reason: 'No.' })).rejects.toThrow()
+  await expect(fetchBankFile.perform(newCall(), { id })).rejects.toThrow(
+    `begun to cancel payout ${id}-2`,
+  )
 })
 
 it('a fetch counts even if the record has lost it [M11]', async () => {
   const { newCall, record } = newMarket()
-  const { id } = (await makeRun(newCall())).run
-  await fetchBankFile(newCall(), id)
+  const { id } = (await makeRun.perform(newCall())).run
+  await fetchBankFile.perform(newCall(), { id })
   record.lose()
-  await expect(fetchBankFile(newCall(), id)).rejects.toThrow('was fetched')
-  await expect(cancelPayout(newCall(), `${id}-4`, { reason: 'No.' })).rejects.toThrow('was fetched')
+  await expect(fetchBankFile.perform(newCall(), { id })).rejects.toThrow('was fetched')
+  await expect(cancelPayout.perform(newCall(), { id: `${id}-4`, reason: 'No.' })).rejects.toThrow(
+    'was fetched',
+  )
 })
 
 it.each([false, true])(
   "a cancellation is refused by a fetch that overtakes it, in the seller's group: unsent %s [M11]",
   async (isUnsent) => {
     const { market, newCall, record } = newMarket()
-    const { id } = (await makeRun(newCall())).run
+    const { id } = (await makeRun.perform(newCall())).run
     market.beforeMark = () => {
       record.lose()
-      return fetchBankFile(newCall(), id)
+      return fetchBankFile.perform(newCall(), { id })
     }
-    const cancelling = cancelPayout(newCall(), `${id}-4`, { reason: 'No.', isUnsent })
+    const cancelling = cancelPayout.perform(newCall(), { id: `${id}-4`, reason: 'No.', isUnsent })
     await expect(cancelling).rejects.toMatchObject({ details: { mayBeSent: true } })
   },
 )
 
 it('the file lacks a payout that is cancelled before its group hears of the fetch [M11]', async () => {
   const { market, newCall } = newMarket()
-  const { id } = (await makeRun(newCall())).run
+  const { id } = (await makeRun.perform(newCall())).run
   market.beforeNote = async (group) => group === 1 && market.payouts.pop()
-  expect(await fetchBankFile(newCall(), id)).toMatchObject({ payouts: 3 })
+  expect(await fetchBankFile.perform(newCall(), { id })).toMatchObject({ payouts: 3 })
 })
 
 it('a repeated fetch is refused if somebody else has fetched the file since [M11]', async () => {
   const { newCall } = newMarket()
-  const { id } = (await makeRun(newCall())).run
+  const { id } = (await makeRun.perform(newCall())).run
   const first = newCall()
-  expect(await fetchBankFile(first, id)).toEqual(await fetchBankFile(first, id))
-  const [fetched] = (await getRun(newCall(), id)).fetches
-  await fetchBankFile(newCall(), id, { lastFetch: fetched?.serial })
-  await expect(fetchBankFile(first, id)).rejects.toThrow('was fetched')
-  expect((await getRun(newCall(), id)).fetches).toHaveLength(2)
+  expect(await fetchBankFile.perform(first, { id })).toEqual(
+    await fetchBankFile.perform(first, { id }),
+  )
+  const [fetched] = (await getRun.perform(newCall(), { id })).fetches
+  await fetchBankFile.perform(newCall(), { id, lastFetch: fetched?.serial })
+  await expect(fetchBankFile.perform(first, { id })).rejects.toThrow('was fetched')
+  expect((await getRun.perform(newCall(), { id })).fetches).toHaveLength(2)
 })
 
 describe('a SEPA file', () => {
@@ -183,34 +195,44 @@ describe('a SEPA file', () => {
 
   it('counts as a fetch, unless it is refused [M11]', async () => {
     const { bank, newCall } = newMarket({ currency: 'EUR', currencyDecimals: 2 })
-    const { id } = (await makeRun(newCall())).run
-    await expect(fetchBankFile(newCall(), id, { sepa })).rejects.toThrow('SEPA can pay none')
+    const { id } = (await makeRun.perform(newCall())).run
+    await expect(fetchBankFile.perform(newCall(), { id, sepa })).rejects.toThrow(
+      'SEPA can pay none',
+    )
     bank.number = 'NL91ABNA0417164300'
     const mistyped = { sepa: { ...sepa, iban: 'DF89370400440532013000' } }
-    await expect(fetchBankFile(newCall(), id, mistyped)).rejects.toThrow('not a valid IBAN')
+    await expect(fetchBankFile.perform(newCall(), { id, ...mistyped })).rejects.toThrow(
+      'not a valid IBAN',
+    )
     const swiss = { sepa: { ...sepa, iban: 'CH9300762011623852957' } }
-    await expect(fetchBankFile(newCall(), id, swiss)).rejects.toThrow('outside the EEA')
-    const file = await fetchBankFile(newCall(), id, { sepa })
+    await expect(fetchBankFile.perform(newCall(), { id, ...swiss })).rejects.toThrow(
+      'outside the EEA',
+    )
+    const file = await fetchBankFile.perform(newCall(), { id, sepa })
     expect(file).toMatchObject({ name: `payouts-${id}.xml`, payouts: 4, rest: null })
-    await expect(fetchBankFile(newCall(), id)).rejects.toThrow('was fetched')
-    await expect(fetchBankFile(newCall(), id, { sepa })).rejects.toThrow('was fetched')
-    await expect(cancelPayout(newCall(), `${id}-1`, { reason: 'No.' })).rejects.toThrow('twice')
+    await expect(fetchBankFile.perform(newCall(), { id })).rejects.toThrow('was fetched')
+    await expect(fetchBankFile.perform(newCall(), { id, sepa })).rejects.toThrow('was fetched')
+    await expect(cancelPayout.perform(newCall(), { id: `${id}-1`, reason: 'No.' })).rejects.toThrow(
+      'twice',
+    )
   })
 
   it('is only for euros', async () => {
     const { newCall } = newMarket()
-    const { id } = (await makeRun(newCall())).run
-    await expect(fetchBankFile(newCall(), id, { sepa })).rejects.toThrow('only in EUR, not in KWD')
+    const { id } = (await makeRun.perform(newCall())).run
+    await expect(fetchBankFile.perform(newCall(), { id, sepa })).rejects.toThrow(
+      'only in EUR, not in KWD',
+    )
   })
 })
 
 it('the file warns of sellers who were suspended, or have bounced, since the run', async () => {
   const { market, bank, newCall } = newMarket()
-  const { id } = (await makeRun(newCall())).run
+  const { id } = (await makeRun.perform(newCall())).run
   market.balances = ['', 'suspended', 'bounced'].map((obstacle, place) => {
     return { sellerId: place + 1, bank, obstacle }
   })
-  expect((await fetchBankFile(newCall(), id)).warnings).toMatchObject([
+  expect((await fetchBankFile.perform(newCall(), { id })).warnings).toMatchObject([
     { payoutId: `${id}-2`, why: 'suspended' },
     { payoutId: `${id}-3`, why: 'bounced' },
     { payoutId: `${id}-1`, why: 'recently_changed' },

@@ -5,15 +5,25 @@ import type { PayoutState } from '../../../common/ledger/payouts.ts'
 import { formatMoney } from '../../../common/money.ts'
 import type { PayoutRun__Output } from '../../../db-products/api.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
+import { printTable, say } from '../../../roles/cli/output.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
+import * as body from '../../api/money/bodies.ts'
 import type { LeftOutBody, RunBody, RunMadeBody } from '../../api/money/bodies.ts'
-import * as requests from '../../api/money/requests.ts'
-import { checked, type OfficeCall, Parts } from '../office.ts'
+import { newRun, runKey } from '../../api/money/requests.ts'
+import * as requests from '../../api/requests.ts'
+import type { Connection } from '../../cli/command.ts'
+import { finishText, printMade, runColumns, stateOf } from '../../cli/payouts.ts'
+import { amountIn } from '../../cli/terms.ts'
 import { finishing, withAuditLog } from '../audit-log.ts'
+import { operationsOf } from '../define.ts'
+import { commandLineCall, type OfficeCall, Parts } from '../office.ts'
 import { keepTestMoneyOut } from './going-live.ts'
 import { noteDisputes } from './problems.ts'
 import { findLeftOut, moneyAt, readSums } from './sums.ts'
+
+const define = operationsOf('Payouts')
 
 export const lockReason =
   'Payouts are locked, because the marketplace was restored from a backup. It does not know of ' +
@@ -60,22 +70,32 @@ export async function findRuns(call: OfficeCall, runIds: string[]): Promise<Payo
 }
 
 /** PAYOUT_NOT_FOUND */
-export async function readRun(call: OfficeCall, given: string): Promise<PayoutRun__Output> {
-  const { id } = checked(requests.runKey, { id: given })
+export async function readRun(call: OfficeCall, id: string): Promise<PayoutRun__Output> {
   const [run] = await findRuns(call, [id])
   if (run !== undefined) return run
   throw new AppError('PAYOUT_NOT_FOUND', { message: `There is no run ${id}.` })
 }
 
-/** Newest first. */
-export async function listRuns(
-  call: OfficeCall,
-  query: requests.RunsQuery = {},
-): Promise<{ readonly items: RunBody[] }> {
-  const request = { context: {}, ...checked(requests.runs, query) }
-  const { runs } = await call.office.products.listRuns(request, call.withDeadline())
-  return { items: runs.map((run) => runBody(call, run)) }
-}
+export const listRuns = define({
+  route: 'GET /v1/payout-runs',
+  summary: 'List the newest runs',
+  query: requests.page.pick({ limit: true }),
+  answer: body.runList,
+  async run(call, query) {
+    const request = { context: {}, ...query }
+    const { runs } = await call.office.products.listRuns(request, call.withDeadline())
+    return { items: runs.map((run) => runBody(call, run)) }
+  },
+  command: {
+    name: 'runs',
+    description: 'list the newest runs',
+    flags: { limit: { help: 'how many to show at most, up to 100', default: 20 } },
+    print(found, connection) {
+      printTable(connection, found, found.items, runColumns, 'There has been no run yet.')
+      for (const run of found.items) if (stateOf(run) === 'interrupted') say(finishText(run.id))
+    },
+  },
+})
 
 /** Without I, L, O and U, which people misread. */
 const alphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
@@ -86,40 +106,68 @@ function runIdOf({ idempotency }: OfficeCall): string {
   return `R${[...bytes.subarray(0, 9)].map((byte) => alphabet[byte % alphabet.length]).join('')}`
 }
 
-/** Moves what is available into payouts. PAYOUTS_LOCKED, PAYOUT_REFUSED. */
-export async function makeRun(
-  call: OfficeCall,
-  request: requests.NewRunRequest = {},
-): Promise<RunMadeBody> {
-  const { minimum } = checked(requests.newRun, request)
-  const { productGroups, config } = call.office
-  const id = runIdOf(call)
-  const least = formatMoney(moneyAt(call)(minimum), config.currencyDecimals)
-  const entry = {
-    action: 'make run',
-    subject: `run ${id}`,
-    note: minimum > 1 ? `from ${least}` : '',
-  }
-  await withAuditLog(call, entry, async () => {
-    const [begun] = await findRuns(call, [id])
-    if (!begun?.isComplete) await noteDisputes(call)
-    await advance(call, begun ?? { id, minimum, groups: productGroups.length })
-  })
-  return await outcomeOf(call, id)
-}
-
-/** For a run that was interrupted. PAYOUT_NOT_FOUND, PAYOUT_REFUSED, PAYOUTS_LOCKED. */
-export async function finishRun(call: OfficeCall, id: string): Promise<RunMadeBody> {
-  const run = await readRun(call, id)
-  if (!run.isComplete) {
-    const entry = { action: 'finish run', subject: `run ${run.id}` }
+export const makeRun = define({
+  route: 'POST /v1/payout-runs',
+  summary: 'Move what sellers have available into payouts',
+  description: 'The Idempotency-Key decides the id of the run, so a repeat finishes the same one.',
+  body: newRun,
+  answer: body.runMade,
+  problems: ['PAYOUTS_LOCKED', 'PAYOUT_REFUSED'],
+  async run(call, { minimum }) {
+    const { productGroups, config } = call.office
+    const id = runIdOf(call)
+    const least = formatMoney(moneyAt(call)(minimum), config.currencyDecimals)
+    const entry = {
+      action: 'make run',
+      subject: `run ${id}`,
+      note: minimum > 1 ? `from ${least}` : '',
+    }
     await withAuditLog(call, entry, async () => {
-      await noteDisputes(call)
-      await advance(call, run)
+      const [begun] = await findRuns(call, [id])
+      if (!begun?.isComplete) await noteDisputes(call)
+      await advance(call, begun ?? { id, minimum, groups: productGroups.length })
     })
-  }
-  return await outcomeOf(call, run.id)
-}
+    return await outcomeOf(call, id)
+  },
+  command: {
+    name: 'run',
+    description: 'move what sellers have available into payouts',
+    flags: {
+      minimum: {
+        as: '--minimum <amount>',
+        help: 'leave smaller balances for a later run, as in 10.00',
+        parse: String,
+      },
+      key: { as: '--key <text>', help: 'for scripts: the same key always means the same run' },
+    },
+    action: make,
+  },
+})
+
+export const finishRun = define({
+  route: 'POST /v1/payout-runs/{id}/finish',
+  summary: 'Finish a run that was interrupted',
+  params: runKey,
+  answer: body.runMade,
+  problems: ['PAYOUT_NOT_FOUND', 'PAYOUT_REFUSED', 'PAYOUTS_LOCKED'],
+  async run(call, { id }) {
+    const run = await readRun(call, id)
+    if (!run.isComplete) {
+      const entry = { action: 'finish run', subject: `run ${run.id}` }
+      await withAuditLog(call, entry, async () => {
+        await noteDisputes(call)
+        await advance(call, run)
+      })
+    }
+    return await outcomeOf(call, run.id)
+  },
+  command: {
+    name: 'finish',
+    description: 'finish a run that was interrupted',
+    arguments: { id: { as: '<run>' } },
+    print: printMade,
+  },
+})
 
 type Plan = Pick<PayoutRun__Output, 'id' | 'minimum' | 'groups'> & Partial<PayoutRun__Output>
 
@@ -161,5 +209,19 @@ function whyEmpty(leftOut: readonly LeftOutBody[] | undefined): string {
   return (
     'No seller has money available. It is pending until the goods have left and the holding ' +
     'time has passed, or it is in another run.'
+  )
+}
+
+type RunFlags = { readonly minimum?: string; readonly key?: string }
+
+async function make(connection: Connection, { minimum, key }: RunFlags): Promise<void> {
+  // In a script, a variable without a value. All its runs would be the same one.
+  if (key === '') throw new UsageError('--key is empty.')
+  const request =
+    minimum === undefined ? {} : { minimum: amountIn(minimum, '--minimum', connection) }
+  const hashed = key && createHash('sha256').update(`run ${key}`).digest('base64url')
+  printMade(
+    await makeRun.perform(commandLineCall(connection.call().office, hashed), request),
+    connection,
   )
 }

@@ -7,14 +7,14 @@ import { partnerCalled, readStatement } from '../../../integrations/consortium/o
 import type { PaidStatement, PartnerPayment } from '../../../integrations/consortium/views.ts'
 import type { ProductGroup } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
-import * as requests from '../../api/money/requests.ts'
-import { checked, type OfficeCall } from '../office.ts'
+import type { PartnerPaymentRequest } from '../../api/money/requests.ts'
 import { finishing, withAuditLog } from '../audit-log.ts'
+import type { OfficeCall } from '../office.ts'
 import { keepTestMoneyOut } from './going-live.ts'
 import { moneyAt } from './sums.ts'
 
 /** `month`: in UTC, as in 2026-03. */
-export type StatementKey = { readonly name: string; readonly month: string }
+type StatementKey = { readonly name: string; readonly month: string }
 
 function firstGroup({ office }: OfficeCall): ProductGroup {
   const [first] = office.productGroups
@@ -34,7 +34,10 @@ async function readPayments(
   })
 }
 
-export async function getStatement(call: OfficeCall, key: StatementKey): Promise<PaidStatement> {
+export async function readPaidStatement(
+  call: OfficeCall,
+  key: StatementKey,
+): Promise<PaidStatement> {
   const home = await call.office.home()
   await partnerCalled(home, key.name)
   // Not afterwards: a silent partner uses up the time of the request.
@@ -46,14 +49,11 @@ export async function getStatement(call: OfficeCall, key: StatementKey): Promise
 }
 
 /** The same amount in the other direction corrects a mistake. ID_TAKEN, PAYOUT_REFUSED. */
-export async function recordPartnerPayment(
+export async function bookPartnerPayment(
   call: OfficeCall,
-  key: StatementKey,
-  request: requests.PartnerPaymentRequest,
+  { direction, amount: size, reference, ...key }: StatementKey & PartnerPaymentRequest,
 ): Promise<PartnerPayment> {
-  const { direction, amount: size, reference } = checked(requests.partnerPayment, request)
-  const { name: partner } = key
-  const { month } = checked(requests.paidMonth, { month: key.month })
+  const { name: partner, month } = key
   await keepTestMoneyOut(call)
   await partnerCalled(await call.office.home(), partner)
   const amount = direction === 'paid' ? size : -size

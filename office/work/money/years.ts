@@ -2,14 +2,18 @@
  * The yearly files. The report has a row for each seller and quarter, with what a platform's tax
  * report asks for. It holds a few sellers at a time, and the fees of all as one sum per quarter.
  */
+import { z } from 'zod'
 import { asHarmlessText, csvHeader, csvOf } from '../../../common/csv.ts'
 import { HOUSE_SELLER } from '../../../common/ids.ts'
 import { owedIn } from '../../../common/ledger/entries.ts'
 import { formatAmount } from '../../../common/money.ts'
 import { pagesFrom, pagesOf } from '../../../common/pages.ts'
 import type { Balance__Output, EntrySum__Output } from '../../../db-products/api.ts'
+import { wholeNumber } from '../../../roles/cli/program.ts'
 import { nextRead } from '../../../roles/server/accounts/file-sender.ts'
 import type { Products } from '../../../roles/server/groups.ts'
+import { year } from '../../../seller/api/money-fields.ts'
+import { writeCsv } from '../../../seller/cli/money/lists.ts'
 import { amountsIn } from '../../../seller/server/money/messages.ts'
 import {
   closingRow,
@@ -20,11 +24,16 @@ import {
   hasEnded,
 } from '../../../seller/server/money/year-figures.ts'
 import { yearlySalesOf } from '../../../seller/server/money/yearly-sales.ts'
-import * as requests from '../../api/money/requests.ts'
+import { balanceKey } from '../../api/money/requests.ts'
+import type { Connection } from '../../cli/command.ts'
+import { byId, bySeller, fileArgument, type TypedSeller } from '../../cli/terms.ts'
+import { csvFile, type CsvFile, operationsOf } from '../define.ts'
 import { lookUpNames, sellerOf } from '../names.ts'
-import { checked, type OfficeCall } from '../office.ts'
+import type { OfficeCall } from '../office.ts'
 import { getBalance } from './balances.ts'
 import { readBalances } from './sums.ts'
+
+const define = operationsOf('Balances')
 
 const SELLERS_AT_ONCE = 4
 
@@ -37,10 +46,9 @@ const unhurried = (call: OfficeCall): OfficeCall => ({
 /** The CSV file that the seller gets, in pieces. ACCOUNT_NOT_FOUND. */
 export async function* yearlySales(
   call: OfficeCall,
-  key: { readonly id: number; readonly year: string },
+  { id: sellerId, year }: { readonly id: number; readonly year: string },
 ): AsyncGenerator<string> {
-  const { id: sellerId, year } = checked(requests.yearlySalesKey, key)
-  await getBalance(call, sellerId)
+  await getBalance.perform(call, { id: sellerId })
   const { products, productGroups, config } = call.office
   const { currency, currencyDecimals, isPublic } = config
   const groups = sellerId === HOUSE_SELLER ? productGroups : [products]
@@ -157,7 +165,7 @@ export async function* yearlyReport(
   given: OfficeCall,
   key: { readonly year: string },
 ): AsyncGenerator<string> {
-  const [call, year] = [unhurried(given), Number(checked(requests.yearKey, key).year)]
+  const [call, year] = [unhurried(given), Number(key.year)]
   const [report, isFinal] = [{ call, year, sums: new Map() as Sums }, hasEnded(year)]
   // The fees of all sellers are in the marketplace's own ledgers, so these come first.
   for (const group of call.office.productGroups) await addLedger(report, HOUSE_SELLER, group)
@@ -179,3 +187,62 @@ export async function* yearlyReport(
   }
   yield closingRow(String(year), titles, isFinal)
 }
+
+type TypedYear = { readonly year: number; readonly file: string }
+
+const yearArguments = {
+  year: { help: 'in UTC, as in 2026', parse: wholeNumber(1) },
+  file: fileArgument,
+}
+
+function writeYear(what: string) {
+  return (
+    { pieces }: CsvFile,
+    connection: Connection,
+    { year, file }: Record<keyof TypedYear, string>,
+  ): Promise<void> =>
+    writeCsv(connection, pieces, {
+      about: `${what} of ${year}`,
+      result: { year: Number(year), file },
+    })
+}
+
+export const getYearlySales = define({
+  route: 'GET /v1/balances/{id}/yearly-sales/{year}',
+  summary: 'Download each line that a seller has sold or refunded in a year, as the seller gets it',
+  description: 'If reading fails midway, the connection is closed before the row `closing`.',
+  params: balanceKey.extend({ year }),
+  answer: csvFile,
+  problems: ['ACCOUNT_NOT_FOUND'],
+  run: async (call, key) => ({
+    name: `sales-${key.id}-${key.year}.csv`,
+    pieces: yearlySales(call, key),
+  }),
+  command: {
+    name: 'yearly-sales',
+    description: 'write each line that a seller has sold or refunded as CSV',
+    arguments: { seller: '', ...yearArguments },
+    flags: { byId },
+    input: async (typed: TypedSeller & TypedYear, connection: Connection) => ({
+      ...(await bySeller(typed, connection)),
+      year: String(typed.year),
+    }),
+    print: writeYear('the sales'),
+  },
+})
+
+export const getYearlyReport = define({
+  route: 'GET /v1/yearly-reports/{year}',
+  summary: "Download all sellers' legal details, and their money in each quarter of a year",
+  description: 'If reading fails midway, the connection is closed before the row `closing`.',
+  params: z.strictObject({ year }),
+  answer: csvFile,
+  run: async (call, key) => ({ name: `report-${key.year}.csv`, pieces: yearlyReport(call, key) }),
+  command: {
+    name: 'yearly-report',
+    description: "write all sellers' legal details and money by quarter as CSV",
+    arguments: yearArguments,
+    input: ({ year }: TypedYear) => ({ year: String(year) }),
+    print: writeYear('the report'),
+  },
+})

@@ -7,13 +7,13 @@ import { createLogger } from '../../../platform/observability/log.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult } from '../../../roles/cli/output.ts'
 import { newWrite } from '../../cluster/office/calls.ts'
-import type { Connection } from '../connection.ts'
+import type { ClusterConnection } from '../connection.ts'
 
 type AssignFlags = { readonly all?: boolean; readonly from?: string }
 type Move = { readonly from: string; readonly to: string }
 type Assigned = { clients: number; orders: number }
 
-export async function list(connection: Connection, business = ''): Promise<void> {
+export async function list(connection: ClusterConnection, business = ''): Promise<void> {
   using group = connect(connection)
   const clients = await clientIds(connection, group, business)
   const none = business === '' ? 'No client is shared.' : `${business} has no clients.`
@@ -21,7 +21,7 @@ export async function list(connection: Connection, business = ''): Promise<void>
 }
 
 export async function assign(
-  connection: Connection,
+  connection: ClusterConnection,
   { to, ids }: { readonly to: string; readonly ids: readonly string[] },
   { all = false, from = '' }: AssignFlags,
 ): Promise<void> {
@@ -60,7 +60,7 @@ export async function assign(
 
 /** Adds what it has moved to `assigned`, also if it fails later. */
 async function assignOne(
-  connection: Connection,
+  connection: ClusterConnection,
   group: PortalsGroupClient,
   move: Move & { readonly id: string },
   assigned: Assigned,
@@ -76,7 +76,7 @@ async function assignOne(
 
 /** An empty `business` means the shared ones. */
 async function clientIds(
-  connection: Connection,
+  connection: ClusterConnection,
   group: PortalsGroupClient,
   business: string,
 ): Promise<string[]> {
@@ -91,7 +91,7 @@ async function clientIds(
 }
 
 /** The first products group has all clients and orders. */
-function connect({ cluster: { config } }: Connection): PortalsGroupClient & Disposable {
+function connect({ cluster: { config } }: ClusterConnection): PortalsGroupClient & Disposable {
   const group = createPortalsGroupClient({
     members: config.productDbs,
     secret: config.clusterSecret,

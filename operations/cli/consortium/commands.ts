@@ -9,16 +9,16 @@ import {
   catalogueText,
   debtAdvice,
   debtText,
-  type Overview,
   overruledText,
+  type Overview,
   type PaidStatement,
-  type PartnerView,
   paidText,
+  type PartnerView,
   postageText,
   revokedText,
   type Statement,
 } from '../../../integrations/consortium/views.ts'
-import { getStatement } from '../../../office/work/money/statements.ts'
+import { readPaidStatement } from '../../../office/work/money/statements.ts'
 import { commandLineCall, type OfficeCall } from '../../../office/work/office.ts'
 import { revokePartner } from '../../../office/work/partners.ts'
 import { exitCodeOfStatus, exitCodes } from '../../../platform/terminal/exit-codes.ts'
@@ -105,7 +105,7 @@ export function statement(
   flags: Flags & { readonly month: string; readonly list?: boolean },
 ): Promise<void> {
   return atHome(flags, async (_, call) => {
-    const found = await getStatement(call, { name, month: flags.month })
+    const found = await readPaidStatement(call, { name, month: flags.month })
     const list = flags.list ? `${table(found.purchases, purchaseColumns(name))}\n\n` : ''
     print(flags, found, list + statementText(found))
     if (found.theirs === null) return exitCodes.unavailable

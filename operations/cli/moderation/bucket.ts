@@ -14,12 +14,12 @@ import {
 import { copiesIn } from '../../backup/pictures/sealed.ts'
 import { readKeyFile } from '../../backup/sealed/keys.ts'
 import { openStoreToRestore } from '../../backup/store/open.ts'
-import type { Connection } from '../connection.ts'
+import type { ClusterConnection } from '../connection.ts'
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
 
 /** False if some had to stay. */
-export async function move(connection: Connection): Promise<boolean> {
+export async function move(connection: ClusterConnection): Promise<boolean> {
   let count = 0
   const done = progress.begin(() => `Moving pictures: ${count}`)
   const moved = await movePictures(connection.call(), ({ pictures }) => {
@@ -38,7 +38,7 @@ type CheckFlags = { readonly quick?: boolean; readonly key?: string }
 
 /** False if some are lost. */
 export async function check(
-  connection: Connection,
+  connection: ClusterConnection,
   { quick: isQuick = false, key }: CheckFlags,
 ): Promise<boolean> {
   const findCopy = key === undefined ? undefined : await copiesFor(connection, key)
@@ -57,7 +57,7 @@ export async function check(
   return checked.lost.length === 0
 }
 
-async function copiesFor({ cluster, call }: Connection, keyFile: string) {
+async function copiesFor({ cluster, call }: ClusterConnection, keyFile: string) {
   const key = await readKeyFile(keyFile)
   const { backups } = cluster.config
   if (backups === undefined) {
@@ -76,7 +76,7 @@ const remedy = `To free it, ${expireOldVersions}.`
 
 type PruneFlags = { readonly days: number; readonly dryRun?: boolean; readonly takeOver?: boolean }
 
-export async function prune(connection: Connection, flags: PruneFlags): Promise<void> {
+export async function prune(connection: ClusterConnection, flags: PruneFlags): Promise<void> {
   const { days: unusedDays, dryRun: isDryRun = false, takeOver: takesOver = false } = flags
   const keepsOldVersions = await bucketKeepsOldVersions(connection.call())
   const done = progress.begin(() => 'Looking for unused pictures')

@@ -1,63 +1,32 @@
 /** The commands of `./agora items`. */
-import { formatMoney } from '../../../common/money.ts'
+import type { Command } from 'commander'
 import { plural } from '../../../common/plural.ts'
-import type { ItemsChangedBody } from '../../../office/api/bodies.ts'
+import type { Connection } from '../../../office/cli/command.ts'
 import { dismissReports, hideItem, unhideItem } from '../../../office/work/hiding.ts'
 import { getItem, listItems, listReports } from '../../../office/work/items.ts'
-import { cleanPictures, type UncleanPicture } from '../../../office/work/pictures.ts'
 import { cleanPicturesOfPages } from '../../../office/work/pictures-of-pages.ts'
-import { describeFields, printResult, shownTime } from '../../../roles/cli/output.ts'
-import type { ListFlags } from '../flags.ts'
-import { hiddenText, itemColumns, reportColumns, sellerText } from '../../../office/cli/columns.ts'
-import { printList, readList, section } from '../../../office/cli/print.ts'
-import type { Connection } from '../connection.ts'
-import { noteOf, type ReasonFlags, reasonOf } from './reason.ts'
+import { cleanPictures, type UncleanPicture } from '../../../office/work/pictures.ts'
+import { exitCodes } from '../../../platform/terminal/exit-codes.ts'
+import { printResult } from '../../../roles/cli/output.ts'
+import { wholeNumber } from '../../../roles/cli/program.ts'
+import type { ClusterConnection } from '../connection.ts'
+import {
+  addDeclared,
+  addOfficeCommand,
+  connected,
+  type OfficeFlags,
+  runConnected,
+} from '../flags.ts'
 
-type HidingFlags = ReasonFlags & { readonly wholeListing?: boolean }
-
-const reportsText = (count: number): string => `${count} ${plural(count, 'report')}`
-
-function idsText({ items }: ItemsChangedBody): string {
-  const ids = items.map(({ id }) => id).join(', ')
-  return items.length === 1 ? `Item ${ids} is` : `The items ${ids} are`
+export function addCommands(group: Command): void {
+  addDeclared(group, hideItem, unhideItem, getItem, listItems, listReports, dismissReports)
+  addOfficeCommand(group, 'clean-pictures', 'remove GPS positions and other metadata from pictures')
+    .option('--dry-run', 'list the pictures that have any, and change nothing')
+    .action(connected(clean))
+  addBucketCommands(group)
 }
 
-export async function hide(connection: Connection, id: string, flags: HidingFlags): Promise<void> {
-  const { wholeListing = false } = flags
-  const changed = await hideItem(connection.call(), id, { ...reasonOf(flags), wholeListing })
-  const { reportsClosed } = changed
-  const closed = reportsClosed === 0 ? '' : ` That closes ${reportsText(reportsClosed)}.`
-  printResult(connection, changed, `${idsText(changed)} hidden.${closed}`)
-}
-
-export async function unhide(
-  connection: Connection,
-  id: string,
-  flags: HidingFlags,
-): Promise<void> {
-  const { wholeListing = false } = flags
-  const changed = await unhideItem(connection.call(), id, { ...noteOf(flags), wholeListing })
-  const isOffSale = changed.items.some(({ hidden }) => hidden?.by === 'seller')
-  const still = isOffSale
-    ? ', but not on sale: the seller is suspended, has left, or lacks the required setup'
-    : ''
-  printResult(connection, changed, `${idsText(changed)} no longer hidden${still}.`)
-}
-
-export async function dismiss(
-  connection: Connection,
-  id: string,
-  flags: ReasonFlags,
-): Promise<void> {
-  const dismissed = await dismissReports(connection.call(), id, noteOf(flags))
-  printResult(
-    connection,
-    dismissed,
-    `Dismissed ${reportsText(dismissed.reportsClosed)} of item ${id}.`,
-  )
-}
-
-export async function clean(
+async function clean(
   connection: Connection,
   { dryRun: isDryRun = false }: { readonly dryRun?: boolean },
 ): Promise<void> {
@@ -87,52 +56,35 @@ function placeOf(picture: UncleanPicture): string {
   }
 }
 
-export async function show(connection: Connection, id: string): Promise<void> {
-  const found = await getItem(connection.call(), id)
-  const { item, variants, reports } = found
-  const fields = describeFields({
-    item: item.id,
-    name: item.name,
-    seller: sellerText(item),
-    price: formatMoney(item.price, connection.currencyDecimals),
-    units: String(item.quantity),
-    since: shownTime(item.createdAt),
-    ...(item.description && { description: item.description.split('\n') }),
-    hidden: hiddenText(item) || 'no',
+const bucket = () => import('./bucket.ts')
+
+/** The command fails if `work` resolves with false. */
+async function runChecking(
+  flags: OfficeFlags,
+  work: (connection: ClusterConnection) => Promise<boolean>,
+): Promise<void> {
+  let isFine = true
+  await runConnected(flags, async (connection) => {
+    isFine = await work(connection)
   })
-  const sections = [
-    ...section(connection, 'Its listing', variants, itemColumns),
-    ...section(
-      connection,
-      reports.next ? 'The oldest reports' : 'Reports',
-      reports.items,
-      reportColumns,
-    ),
-  ]
-  printResult(connection, found, [fields, ...sections].join('\n\n'))
+  if (!isFine) process.exitCode = exitCodes.error
 }
 
-export async function list(
-  connection: Connection,
-  flags: ListFlags & { readonly hidden?: boolean; readonly seller?: number },
-): Promise<void> {
-  const filters = { which: flags.hidden ? 'hidden' : 'all', sellerId: flags.seller } as const
-  const found = await readList(flags, (page) =>
-    listItems(connection.call(), { ...page, ...filters }),
+function addBucketCommands(parent: Command): void {
+  addOfficeCommand(parent, 'move-pictures', 'move pictures from the rows into the bucket').action(
+    (flags) => runChecking(flags, async (connection) => (await bucket()).move(connection)),
   )
-  printList(
-    connection,
-    found,
-    itemColumns,
-    flags.hidden ? 'No item is hidden.' : 'There are no items.',
-  )
-}
-
-export async function reports(
-  connection: Connection,
-  itemId: string | undefined,
-  flags: ListFlags,
-): Promise<void> {
-  const found = await readList(flags, (page) => listReports(connection.call(), { ...page, itemId }))
-  printList(connection, found, reportColumns, 'No report waits.')
+  addOfficeCommand(parent, 'check-pictures', 'name the pictures that the bucket has lost')
+    .option('--quick', 'only look for missing ones, without reading them')
+    .option('--key <keyfile>', 'put them back from the store of backups, which this file opens')
+    .action((flags) =>
+      runChecking(flags, async (connection) => (await bucket()).check(connection, flags)),
+    )
+  addOfficeCommand(parent, 'prune-pictures', 'delete long unused pictures from the bucket')
+    .option('--days <n>', 'how long they must have been unused', wholeNumber(0), 30)
+    .option('--dry-run', 'count them, and change nothing')
+    .option('--take-over', 'after a restore: the other marketplace is gone for good')
+    .action((flags) =>
+      runConnected(flags, async (connection) => (await bucket()).prune(connection, flags)),
+    )
 }

@@ -1,15 +1,39 @@
 /** The commands of `./agora go-live`. */
+import type { Command } from 'commander'
 import type { Mode } from '../../../common/ledger/modes.ts'
 import { counted } from '../../../common/plural.ts'
-import * as work from '../../../office/work/money/going-live.ts'
-import { UsageError } from '../../../roles/cli/failures.ts'
-import { moneyColumn, printResult, type ShownColumn, shownTime } from '../../../roles/cli/output.ts'
 import { wordsColumn } from '../../../office/cli/columns.ts'
-import type { Connection } from '../connection.ts'
+import type { Connection } from '../../../office/cli/command.ts'
 import { section } from '../../../office/cli/print.ts'
 import { moneyText, payeeColumn } from '../../../office/cli/terms.ts'
+import {
+  decideUnclear,
+  goLive,
+  type LiveReport,
+  type Unclear,
+} from '../../../office/work/money/going-live.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
+import { moneyColumn, printResult, type ShownColumn, shownTime } from '../../../roles/cli/output.ts'
+import { addOfficeCommand, connected, runConnected } from '../flags.ts'
 
-const unclearColumns: readonly ShownColumn<work.Unclear>[] = [
+export function addCommands(group: Command): void {
+  addOfficeCommand(group, 'now', 'end open test orders, and set test money aside', {
+    isDefault: true,
+  }).action(connected(now))
+  for (const [name, mode, description] of [
+    ['real', 'live', 'count unclear orders, adjustments or payouts as real money'],
+    ['test', 'test', 'set unclear orders, adjustments or payouts aside as tests'],
+  ] as const) {
+    addOfficeCommand(group, `${name} [ids...]`, description)
+      .option('--partner <name>', 'all unclear sales to the buyers of this partner')
+      .option('--all', 'all that is unclear')
+      .action((ids: string[], flags) =>
+        runConnected(flags, (connection) => decide(connection, { ids, ...flags }, mode)),
+      )
+  }
+}
+
+const unclearColumns: readonly ShownColumn<Unclear>[] = [
   { title: 'id', value: ({ id }) => id },
   payeeColumn,
   moneyColumn('amount', ({ amount }) => amount),
@@ -22,7 +46,7 @@ const howToDecide = `Runs leave these sellers out until you have said what each 
   A test:      ./agora go-live test ID…
 An adjustment that took test money out was a test. For many at once, give --partner NAME or --all.`
 
-function printReport(connection: Connection, report: work.LiveReport): void {
+function printReport(connection: Connection, report: LiveReport): void {
   const { setAside, unclear, hasMoreUnclear } = report
   const { orders, cancelled, amount } = setAside
   const done =
@@ -39,13 +63,13 @@ function printReport(connection: Connection, report: work.LiveReport): void {
   printResult(connection, report, sections.join('\n\n'))
 }
 
-export async function goLive(connection: Connection): Promise<void> {
-  printReport(connection, await work.goLive(connection.call()))
+async function now(connection: Connection): Promise<void> {
+  printReport(connection, await goLive(connection.call()))
 }
 
 type Choice = { readonly ids: readonly string[]; readonly partner?: string; readonly all?: boolean }
 
-export async function decide(
+async function decide(
   connection: Connection,
   { ids, partner, all }: Choice,
   mode: Mode,
@@ -54,5 +78,5 @@ export async function decide(
     throw new UsageError('Give either ids, --partner or --all.')
   }
   const chosen = all ? 'all' : partner ? { partner } : { ids }
-  printReport(connection, await work.decideUnclear(connection.call(), chosen, mode))
+  printReport(connection, await decideUnclear(connection.call(), chosen, mode))
 }

@@ -1,22 +1,58 @@
 /** The commands of `./agora lost-payments`. */
+import type { Command } from 'commander'
 import { AppError } from '../../../common/errors.ts'
 import type {
-  LostDecisionBody,
   LostKeepingRequest,
   LostPaymentBody,
-  LostRefundRequest,
 } from '../../../office/api/money/lost-payments.ts'
-import * as decisions from '../../../office/work/money/lost/decide.ts'
+import type { Connection } from '../../../office/cli/command.ts'
+import { type ListFlags, readList } from '../../../office/cli/print.ts'
+import { amountIn, moneyText, payeeText, sellerIdOf } from '../../../office/cli/terms.ts'
+import {
+  keepLostPayment,
+  printDecision,
+  refundLostPayment,
+  writeOffLostRefund,
+} from '../../../office/work/money/lost/decide.ts'
 import { listLostPayments, toCreditOf } from '../../../office/work/money/lost/list.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { describeFields, printResult, say, shownTime } from '../../../roles/cli/output.ts'
-import type { Connection } from '../connection.ts'
-import type { ListFlags } from '../flags.ts'
-import { readList } from '../../../office/cli/print.ts'
-import { amountIn, moneyText, payeeText, sellerIdOf } from '../../../office/cli/terms.ts'
+import { wholeNumber } from '../../../roles/cli/program.ts'
+import { addDeclared, addOfficeCommand, collect, connected } from '../flags.ts'
 
-export async function list(connection: Connection, flags: ListFlags): Promise<void> {
-  const found = await readList(flags, (page) => listLostPayments(connection.call(), page))
+const keepHelp = `
+Stripe usually knows the sellers. If not, name them. Their shares must add up to the payment.
+Examples:
+  ./agora lost-payments keep ID
+  ./agora lost-payments keep ID --seller mara                             all of it
+  ./agora lost-payments keep ID --seller mara=20+4.50 --seller tom=12     4.50 is for shipping`
+
+export function addCommands(group: Command): void {
+  addOfficeCommand(group, 'list', 'list those that wait, with what the provider knows', {
+    isDefault: true,
+  })
+    .option('--limit <n>', 'how many to show at most', wholeNumber(1), 100)
+    .option('--cursor <cursor>', 'go on where an earlier list has ended')
+    .action(connected(list))
+  addOfficeCommand(
+    group,
+    'keep <id>',
+    'credit its sellers, less commission, and take its units off sale',
+  )
+    .option('--note <text>', 'why; only for the record', '')
+    .option(
+      '--seller <seller[=amount[+shipping]]>',
+      'who gets it; may be repeated',
+      collect(String),
+    )
+    .option('--id', 'the sellers are given by number; 0 is the marketplace itself')
+    .addHelpText('after', keepHelp)
+    .action(connected(keep))
+  addDeclared(group, refundLostPayment, writeOffLostRefund)
+}
+
+async function list(connection: Connection, flags: ListFlags): Promise<void> {
+  const found = await readList(flags, (page) => listLostPayments.perform(connection.call(), page))
   const { items, cursor } = found
   if (items.length === 0 && !connection.json) return say('No lost payment waits for a decision.')
   printResult(connection, found, items.map((one) => describe(connection, one)).join('\n\n'))
@@ -60,24 +96,6 @@ function commandsFor({ id, kind, state, shares }: LostPaymentBody): string[] {
   return [`${command('keep')}${shares === null ? ' --seller NAME' : ''}`, command('refund')]
 }
 
-function printDecision(connection: Connection, decision: LostDecisionBody): void {
-  const { id, outcome, steps } = decision
-  const before = `${id} was ${outcome.replace('_', ' ')} already, so nothing was changed.`
-  printResult(connection, decision, steps.length > 0 ? `${id}: ${steps.join('; ')}.` : before)
-}
-
-export async function refund(
-  connection: Connection,
-  id: string,
-  request: LostRefundRequest,
-): Promise<void> {
-  printDecision(connection, await decisions.refundLostPayment(connection.call(), id, request))
-}
-
-export async function writeOff(connection: Connection, id: string, note: string): Promise<void> {
-  printDecision(connection, await decisions.writeOffLostRefund(connection.call(), id, { note }))
-}
-
 type KeepFlags = {
   /** Each is `NAME`, `NAME=AMOUNT` or `NAME=AMOUNT+SHIPPING`. */
   readonly seller?: readonly string[]
@@ -85,11 +103,11 @@ type KeepFlags = {
   readonly note: string
 }
 
-export async function keep(connection: Connection, id: string, flags: KeepFlags): Promise<void> {
+async function keep(connection: Connection, id: string, flags: KeepFlags): Promise<void> {
   const shares = await sharesIn(connection, id, flags)
   const request = { note: flags.note, ...(shares && { shares }) }
   try {
-    printDecision(connection, await decisions.keepLostPayment(connection.call(), id, request))
+    printDecision(await keepLostPayment.perform(connection.call(), { id, ...request }), connection)
   } catch (error) {
     const lacksShares = error instanceof AppError && error.fields[0]?.path === 'shares'
     if (!lacksShares || shares !== undefined) throw error

@@ -1,15 +1,30 @@
 /** The commands of `./agora payment-problems`. */
+import type { Command } from 'commander'
 import type { PaymentProblemBody } from '../../../office/api/money/bodies.ts'
-import type { DismissalRequest } from '../../../office/api/money/requests.ts'
 import { PROBLEM_DAYS, problemTexts } from '../../../office/api/money/words.ts'
-import * as work from '../../../office/work/money/problems.ts'
+import type { Connection } from '../../../office/cli/command.ts'
+import { moneyText } from '../../../office/cli/terms.ts'
+import {
+  awaitPaymentProblems,
+  beginSecondRefund,
+  dismissPaymentProblem,
+} from '../../../office/work/money/problems.ts'
 import { FailedRefund } from '../../../roles/cli/failures.ts'
 import { describeFields, printResult, say, shownTime } from '../../../roles/cli/output.ts'
-import type { Connection } from '../connection.ts'
-import { moneyText } from '../../../office/cli/terms.ts'
+import { addDeclared, addOfficeCommand, connected } from '../flags.ts'
 
-export async function list(connection: Connection): Promise<void> {
-  const found = await work.awaitPaymentProblems(connection.call())
+export function addCommands(group: Command): void {
+  addOfficeCommand(group, 'list', 'list them, each with what to do', { isDefault: true }).action(
+    connected(list),
+  )
+  addOfficeCommand(group, 'pay-again <id>', 'pay a refund again that has failed').action(
+    connected(payAgain),
+  )
+  addDeclared(group, dismissPaymentProblem)
+}
+
+async function list(connection: Connection): Promise<void> {
+  const found = await awaitPaymentProblems(connection.call())
   if (found.items.length > 0 || connection.json) {
     return printResult(
       connection,
@@ -18,7 +33,7 @@ export async function list(connection: Connection): Promise<void> {
     )
   }
   say(
-    connection.cluster.config.stripe === undefined
+    connection.call().office.config.stripe === undefined
       ? 'This marketplace does not use Stripe.'
       : `No refund or dispute of the last ${PROBLEM_DAYS} days needs you.`,
   )
@@ -43,15 +58,15 @@ function problemText(connection: Connection, problem: PaymentProblemBody): strin
 }
 
 /** Stripe can fail a refund days after it has accepted it, so no outcome says that it is paid. */
-export async function payAgain(connection: Connection, id: string): Promise<void> {
+async function payAgain(connection: Connection, id: string): Promise<void> {
   // The lists only tell the outcome, so their failure must not fail the command.
   const listed = (): Promise<readonly PaymentProblemBody[]> =>
-    work.awaitPaymentProblems(connection.call()).then(
+    awaitPaymentProblems(connection.call()).then(
       ({ items }) => items,
       () => [],
     )
   const before = await listed()
-  if (!(await work.payRefundAgain(connection.call(), id))) {
+  if (!(await beginSecondRefund(connection.call(), id))) {
     const text =
       `Refund ${id} has had its second try already, so nothing more is paid. ` +
       'If that is pending or has failed, it is listed: ./agora payment-problems'
@@ -73,13 +88,4 @@ export async function payAgain(connection: Connection, id: string): Promise<void
       ? `The buyer is not paid yet. ${second.advice}`
       : `Stripe has begun a second refund for ${id}. If that fails, it is listed: ./agora payment-problems`
   printResult(connection, { id }, text)
-}
-
-export async function dismiss(
-  connection: Connection,
-  id: string,
-  request: DismissalRequest,
-): Promise<void> {
-  await work.dismissPaymentProblem(connection.call(), id, request)
-  printResult(connection, { id }, `${id} is off the list, until its status changes.`)
 }

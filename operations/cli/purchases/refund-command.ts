@@ -103,7 +103,7 @@ function refundOrder(command: Command, id: number, flags: Flags): Promise<void> 
   }
   if (flags.restock && !hasUnits(wanted))
     command.error('error: --restock needs --shipped or --open.')
-  return runConnected(flags, async (to) => (await refunds()).refundOrder(to, id, wanted))
+  return runConnected(flags, async (to) => (await refunds()).refundPartOfOrder(to, id, wanted))
 }
 
 function refundPurchase(command: Command, id: string, flags: Flags): Promise<void> {

@@ -1,37 +1,37 @@
 /** `./agora refund`, for an order and for a purchase. */
 import { AppError } from '../../../common/errors.ts'
 import { formatMoney } from '../../../common/money.ts'
-import { confirm } from '../../../platform/terminal/confirm.ts'
-import { oneLine } from '../../../platform/terminal/style.ts'
 import * as requests from '../../../office/api/requests.ts'
+import type { RefundRequest } from '../../../office/api/requests.ts'
+import { withAuditLog } from '../../../office/work/audit-log.ts'
 import { refundLostPayment } from '../../../office/work/money/lost/decide.ts'
 import { readLost } from '../../../office/work/money/lost/records.ts'
 import { checked } from '../../../office/work/office.ts'
-import { getPurchase, readPurchase } from '../../../office/work/purchases.ts'
-import { withAuditLog } from '../../../office/work/audit-log.ts'
-import * as decisions from '../../../office/work/order-decisions.ts'
+import { refundOrder, showCommand } from '../../../office/work/order-decisions.ts'
 import { getOrder } from '../../../office/work/orders.ts'
-import * as refunds from '../../../office/work/refunds.ts'
-import { followRefund, refundText } from '../../../roles/api/refunds.ts'
-import { printResult, say } from '../../../roles/cli/output.ts'
+import { getPurchase, readPurchase } from '../../../office/work/purchases.ts'
+import { getRefund, refund } from '../../../office/work/refunds.ts'
+import { confirm } from '../../../platform/terminal/confirm.ts'
+import { oneLine } from '../../../platform/terminal/style.ts'
+import type { RefundBody } from '../../../roles/api/bodies.ts'
 import { hasBothKinds, takesOpenUnits } from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
-import { askRestock } from '../../../roles/cli/orders/restock.ts'
-import { askUnitSource } from '../../../roles/cli/orders/unit-source.ts'
-import type { RefundBody } from '../../../roles/api/bodies.ts'
+import { followRefund, refundText } from '../../../roles/api/refunds.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { typedMoney } from '../../../roles/cli/items.ts'
 import { type RefundFlags, refundRequest } from '../../../roles/cli/orders/refund-flags.ts'
 import { refundSummary, sayWhereOutcomeIs } from '../../../roles/cli/orders/refund-outcome.ts'
-import type { Connection } from '../connection.ts'
-import { showCommand } from './decisions.ts'
+import { askRestock } from '../../../roles/cli/orders/restock.ts'
+import { askUnitSource } from '../../../roles/cli/orders/unit-source.ts'
+import { printResult, say } from '../../../roles/cli/output.ts'
+import type { ClusterConnection } from '../connection.ts'
 
-export async function refundOrder(
-  connection: Connection,
+export async function refundPartOfOrder(
+  connection: ClusterConnection,
   id: number,
   flags: RefundFlags & { readonly again?: boolean },
 ): Promise<void> {
-  const before = await getOrder(connection.call(), id)
+  const before = await getOrder.perform(connection.call(), { id })
   const { soldBy } = before
   if (soldBy && flags.restock) {
     throw new UsageError(`Order ${id} is sold by ${soldBy}, so --restock cannot reach its items.`)
@@ -43,7 +43,7 @@ export async function refundOrder(
     (text) => typedMoney(text, connection).amount,
   )
   const after = await askIfRepeated(connection, flags.again, (again) =>
-    decisions.refundOrder(connection.call(), id, { ...request, again }),
+    refundOrder.perform(connection.call(), { id, ...request, again }),
   )
   const text =
     soldBy && flags.open && after.cancellation?.state === 'requested'
@@ -55,12 +55,14 @@ export async function refundOrder(
 
 /** Repeating a refund of all is harmless: then nothing is left. */
 export async function refundPurchase(
-  connection: Connection,
+  connection: ClusterConnection,
   purchaseId: string,
-  given: requests.RefundRequest,
+  given: RefundRequest,
 ): Promise<void> {
   const isAmbiguous = async (): Promise<boolean> => {
-    const orders = given.lines ? (await getPurchase(connection.call(), purchaseId)).orders : []
+    const orders = given.lines
+      ? (await getPurchase.perform(connection.call(), { id: purchaseId })).orders
+      : []
     return orders.some((order) =>
       given.lines?.some((line) => hasBothKinds(order, line.itemId, line.quantity)),
     )
@@ -68,7 +70,9 @@ export async function refundPurchase(
   const from = given.from ?? (await askUnitSource(connection, isAmbiguous))
   const cancelsUnits = async (): Promise<boolean> => {
     // The refund itself reports a purchase that is unknown, or finds it among the lost ones.
-    const purchase = await getPurchase(connection.call(), purchaseId).catch(() => undefined)
+    const purchase = await getPurchase
+      .perform(connection.call(), { id: purchaseId })
+      .catch(() => undefined)
     const unitsIn = ({ lines }: OrderBody): OrderUnits =>
       given.lines ?? (given.postageOf ? [] : lines)
     return purchase?.orders.some((order) => takesOpenUnits(order, unitsIn(order), from)) ?? false
@@ -79,10 +83,10 @@ export async function refundPurchase(
     restock: await askRestock(connection, given.restock, cancelsUnits),
   }
   const opened = await askIfRepeated(connection, given.again, (again) =>
-    refunds.refund(connection.call(), purchaseId, { ...wanted, again }),
+    refund.perform(connection.call(), { id: purchaseId, ...wanted, again }),
   ).catch((refusal) => refundIfLost(connection, { purchaseId, wanted }, refusal))
   if (opened === undefined) return
-  const ended = await followRefund(opened, (id) => refunds.getRefund(connection.call(), id))
+  const ended = await followRefund(opened, (id) => getRefund.perform(connection.call(), { id }))
   // If the command failed now, the operator would repeat it, and refund more units.
   const note = await partnersNote(connection, purchaseId, ended.lines).catch(() => '')
   const decimals = connection.currencyDecimals
@@ -95,7 +99,7 @@ export async function refundPurchase(
 
 /** A person is asked. A program gets the refusal, unless it has said `--again`. */
 async function askIfRepeated<Result>(
-  { json }: Connection,
+  { json }: ClusterConnection,
   again: boolean | undefined,
   refund: (again: boolean | undefined) => Promise<Result>,
 ): Promise<Result> {
@@ -122,7 +126,7 @@ function sharesNote({ amounts = [] }: RefundBody, decimals: number | undefined):
 
 /** `--restock` does not reach the items of partners. */
 async function partnersNote(
-  connection: Connection,
+  connection: ClusterConnection,
   purchaseId: string,
   refunded: readonly { readonly itemId: string }[],
 ): Promise<string> {
@@ -140,8 +144,8 @@ async function partnersNote(
  * whole. Otherwise it throws `refusal`.
  */
 async function refundIfLost(
-  connection: Connection,
-  { purchaseId, wanted }: { readonly purchaseId: string; readonly wanted: requests.RefundRequest },
+  connection: ClusterConnection,
+  { purchaseId, wanted }: { readonly purchaseId: string; readonly wanted: RefundRequest },
   refusal: unknown,
 ): Promise<undefined> {
   const code = refusal instanceof AppError ? refusal.code : undefined
@@ -158,7 +162,7 @@ type Whole = { readonly restock: boolean; readonly note: string }
 
 /** Undefined if no decision about it is pending. ILLEGAL_TRANSITION if sellers were credited. */
 async function refundIfListed(
-  { call }: Connection,
+  { call }: ClusterConnection,
   purchaseId: string,
   request: Whole,
 ): Promise<string[] | undefined> {
@@ -166,12 +170,12 @@ async function refundIfListed(
   const lost = all.find(({ kind, state }) => kind === 'payment' && state !== 'refunded')
   // A sale that was kept with its orders can be taken back later, like any other.
   if (lost === undefined || (lost.state === 'kept' && lost.credits.length === 0)) return undefined
-  const { steps } = await refundLostPayment(call(), lost.id, request)
+  const { steps } = await refundLostPayment.perform(call(), { id: lost.id, ...request })
   return steps.length > 0 ? steps : undefined
 }
 
 async function refundUnlisted(
-  connection: Connection,
+  connection: ClusterConnection,
   { purchaseId, restock, note }: Whole & { readonly purchaseId: string },
   refusal: unknown,
 ): Promise<string[]> {

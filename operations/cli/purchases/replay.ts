@@ -10,7 +10,8 @@ import { formatTable } from '../../../platform/terminal/table.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult, withDecimals } from '../../../roles/cli/output.ts'
 import { withDeadline } from '../../cluster/office/calls.ts'
-import { browse, type Connection } from '../connection.ts'
+import type { Connection } from '../../../office/cli/command.ts'
+import { browse } from '../connection.ts'
 import { purchaseColumns } from './reviews.ts'
 
 type Verdict = Screening['verdict']

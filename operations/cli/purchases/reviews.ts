@@ -1,6 +1,6 @@
-/** `./agora screening list`, `show`, `approve` and `refuse`. */
+/** The commands of `./agora screening`. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Purchase } from '../../../purchases/ports.ts'
+import type { Command } from 'commander'
 import { factTypes, gatherFacts, type Subject } from '../../../buyer/screening/facts.ts'
 import { whyScreened } from '../../../buyer/screening/words.ts'
 import { AppError } from '../../../common/errors.ts'
@@ -8,11 +8,13 @@ import { formatMoney } from '../../../common/money.ts'
 import { addressLines } from '../../../common/orders/address.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { HoldBody } from '../../../office/api/bodies.ts'
+import type { Connection } from '../../../office/cli/command.ts'
+import { finishing } from '../../../office/work/audit-log.ts'
 import { readHold, readOffSale } from '../../../office/work/holds.ts'
 import { decideReview, readPurchase } from '../../../office/work/purchases.ts'
-import { finishing } from '../../../office/work/audit-log.ts'
 import { terminalWidth } from '../../../platform/terminal/style.ts'
 import { formatTable } from '../../../platform/terminal/table.ts'
+import type { Purchase } from '../../../purchases/ports.ts'
 import {
   describeFields,
   moneyColumn,
@@ -22,9 +24,55 @@ import {
   shownTime,
   withDecimals,
 } from '../../../roles/cli/output.ts'
+import { wholeNumber } from '../../../roles/cli/program.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
 import { withDeadline } from '../../cluster/office/calls.ts'
-import { browse, type Connection } from '../connection.ts'
+import { browse } from '../connection.ts'
+import { addOfficeCommand, connected, runConnected } from '../flags.ts'
+
+export function addCommands(group: Command): void {
+  addOfficeCommand(group, 'list', 'list the purchases under review, newest first')
+    .option('--all', 'all purchases for which a rule has fired')
+    .option('--limit <n>', 'how many to show at most', wholeNumber(1), 50)
+    .action(connected(list))
+  addOfficeCommand(
+    group,
+    'show <purchase>',
+    'show any purchase, with the facts that the rules saw',
+  ).action(connected(show))
+  const verdicts = {
+    approve: 'let a purchase under review go through',
+    refuse: 'refuse a purchase under review; its buyer is not charged',
+  }
+  for (const [name, description] of Object.entries(verdicts)) {
+    const approve = name === 'approve'
+    const command = addOfficeCommand(group, `${name} <purchase>`, description)
+    if (approve) command.option('--anyway', 'even if an item is hidden, or its seller suspended')
+    command
+      .option('--note <text>', 'why; the buyer does not see it', '')
+      .action((purchaseId: string, { note, anyway = false, ...flags }) =>
+        runConnected(flags, (connection) =>
+          decide(connection, { purchaseId, approve, anyway, note: note.normalize() }),
+        ),
+      )
+  }
+  addOfficeCommand(
+    group,
+    'test <file>',
+    'check a file of rules, and replay past purchases against it',
+  )
+    .option(
+      '--limit <n>',
+      'if there are more purchases, a sample of this many',
+      wholeNumber(1),
+      10_000,
+    )
+    .action((file: string, flags) =>
+      runConnected(flags, async (to) =>
+        (await import('./replay.ts')).replay(to, file, flags.limit),
+      ),
+    )
+}
 
 /** A buyer server finds a decided review within 2.5 s. */
 const patienceMs = 15_000
@@ -82,7 +130,7 @@ function explanation({ why, hold }: Explained): Record<string, string | string[]
   }
 }
 
-export async function list(
+async function list(
   connection: Connection,
   { all = false, limit }: { readonly all?: boolean; readonly limit: number },
 ): Promise<void> {
@@ -105,7 +153,7 @@ export async function list(
   if (found.length === limit) say('There may be more: --limit')
 }
 
-export async function show(connection: Connection, purchaseId: string): Promise<void> {
+async function show(connection: Connection, purchaseId: string): Promise<void> {
   const purchase = await explained(connection, await readPurchase(connection.call(), purchaseId))
   const { state, screening, failure, buyerId: id } = purchase
   const { account } = await connection.customers.getAccount(
@@ -164,10 +212,10 @@ async function acceptedItems(
   throw new AppError('ILLEGAL_TRANSITION', { message })
 }
 
-export async function decide(connection: Connection, decision: Decision): Promise<void> {
+async function decide(connection: Connection, decision: Decision): Promise<void> {
   const { purchaseId, approve, note } = decision
   const despite = approve ? await acceptedItems(connection, decision) : []
-  await decideReview(connection.call(), purchaseId, { approve, note, despite })
+  await decideReview.perform(connection.call(), { id: purchaseId, approve, note, despite })
   let purchase = await finishing('The review is decided.', () =>
     readPurchase(connection.call(), purchaseId),
   )

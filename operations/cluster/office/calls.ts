@@ -2,8 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { unlessUpgrading } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
-import { commandLineCall, type Office, openOffice } from '../../../office/work/office.ts'
-import { listOperators } from '../../../office/work/operators.ts'
+import { type Office, openOffice } from '../../../office/work/office.ts'
 import { closing } from '../../../platform/closing.ts'
 import type { Cluster } from '../cluster.ts'
 import { silentLogger } from '../operator.ts'
@@ -22,12 +21,10 @@ export async function withOffice<T>(
 
 /** True also if the customers group does not say, because advice does no harm. */
 export async function mayLackOperators(cluster: Configured): Promise<boolean> {
-  const withDeadline = () => ({
-    deadline: unlessUpgrading({ atUnixMs: Date.now() + ASK_TIMEOUT_MS }),
-  })
+  const deadline = unlessUpgrading({ atUnixMs: Date.now() + ASK_TIMEOUT_MS })
   try {
-    const ask = (office: Office) => listOperators({ ...commandLineCall(office), withDeadline })
-    return (await withOffice(cluster, ask)).items.length === 0
+    const ask = ({ customers }: Office) => customers.listOperators({ context: {} }, { deadline })
+    return (await withOffice(cluster, ask)).operators.length === 0
   } catch (error) {
     if (error instanceof AppError) return true
     throw error

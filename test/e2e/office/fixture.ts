@@ -7,7 +7,7 @@ import { createOfficeClient, type OfficeClient } from '../../../office/api/clien
 import type { OfficeConfig } from '../../../office/config.ts'
 import { type ServedOffice, serveOffice } from '../../../office/server/serve.ts'
 import { commandLineCall, type Office, openOffice } from '../../../office/work/office.ts'
-import { addOperator } from '../../../office/work/operators.ts'
+import { createOperator } from '../../../office/work/operators.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import { type Market, openMarket } from '../checkout/market.ts'
 
@@ -62,7 +62,8 @@ export async function openOfficeMarket(backup?: string): Promise<OfficeMarket> {
     await market.remove()
   }
   try {
-    if (backup === undefined) await addOperator({ ...commandLineCall(office), withDeadline }, olga)
+    if (backup === undefined)
+      await createOperator({ ...commandLineCall(office), withDeadline }, olga)
     else expect(await market.agoraMeanwhile(['restore', backup])).toMatchObject({ status: 0 })
     second.token = (await first.login(olga)).token
   } catch (error) {

@@ -5,9 +5,9 @@ import { usd } from '../../../operations/demo/people.ts'
 import { commandLineCall, type OfficeCall } from '../../../office/work/office.ts'
 import { decideReview } from '../../../office/work/purchases.ts'
 import { refundPurchase } from '../../../operations/cli/purchases/refunds.ts'
-import { tier } from '../../../operations/cli/purchases/tier.ts'
+import { tier } from '../../../operations/cli/views.ts'
 import { newWrite, withDeadline } from '../../../operations/cluster/office/calls.ts'
-import { type Connection, withConnection } from '../../../operations/cli/connection.ts'
+import { type ClusterConnection, withConnection } from '../../../operations/cli/connection.ts'
 import { until } from '../../../platform/until.ts'
 import { type Customers, writeContext } from '../../../roles/server/groups.ts'
 import { findRefund } from '../../../roles/server/refunds.ts'
@@ -30,7 +30,7 @@ export function lapseRules(market: () => OfficeMarket): void {
 
   async function run(
     replaced: Partial<Customers>,
-    work: (connection: Connection) => Promise<void>,
+    work: (connection: ClusterConnection) => Promise<void>,
   ) {
     const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
     try {
@@ -72,7 +72,9 @@ export function lapseRules(market: () => OfficeMarket): void {
       decideReview: () => office.customers.getPurchase({ context: {}, purchaseId }, withDeadline()),
       getAccount: down,
     })
-    await expect(decideReview(deciding, purchaseId, { approve: true })).rejects.toMatchObject({
+    await expect(
+      decideReview.perform(deciding, { id: purchaseId, approve: true }),
+    ).rejects.toMatchObject({
       message: expect.stringContaining('The review is decided.'),
       definite: false,
     })

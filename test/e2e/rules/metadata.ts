@@ -6,7 +6,7 @@ import { newWrite, withDeadline, withOffice } from '../../../operations/cluster/
 import { PICTURES_MAX } from '../../../common/listings.ts'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { commandLineCall } from '../../../office/work/office.ts'
-import { changeFrontPage, setLogo } from '../../../office/work/settings.ts'
+import { changeFrontPage, setLogo } from '../../../office/work/front-page.ts'
 import { eventually } from '../../../platform/until.ts'
 import type { Market } from '../checkout/market.ts'
 import { commandsOf, fileWith } from '../office/commands.ts'
@@ -43,10 +43,10 @@ export function metadataRules(market: () => Market): void {
 
     await withOffice(operatorCluster(market().directory.path), async (office) => {
       const picture = file.toString('base64')
-      await setLogo(commandLineCall(office), picture)
-      const settings = await changeFrontPage(commandLineCall(office), { picture })
+      await setLogo.perform(commandLineCall(office), { base64: picture })
+      const settings = await changeFrontPage.perform(commandLineCall(office), { picture })
       expect(settings).toMatchObject({ logo: logoPath, front: { picture: logoPath } })
-      await changeFrontPage(commandLineCall(office), { picture: '' })
+      await changeFrontPage.perform(commandLineCall(office), { picture: '' })
     })
     expect((await json('settings', 'logo', fileWith(file))).logo).toBe(logoPath)
     await said('settings', 'logo', '--remove')
@@ -116,7 +116,7 @@ export function metadataRules(market: () => Market): void {
     ])
     await said('settings', 'logo', '--remove')
     await withOffice(operatorCluster(market().directory.path), (office) =>
-      changeFrontPage(commandLineCall(office), { picture: '' }),
+      changeFrontPage.perform(commandLineCall(office), { picture: '' }),
     )
   })
 }

@@ -11,7 +11,7 @@ import { readChangesFile } from '../../../operations/cluster/directory/member-ch
 import { itemLimits } from '../../../common/listings.ts'
 import { readBankFile } from '../../../office/work/money/read-bank-file.ts'
 import { readContents } from '../../../operations/restore/restore.ts'
-import { loadBankFile } from '../../../operations/cli/money/payouts/lock.ts'
+import { loadBankFile } from '../../../office/cli/payouts.ts'
 import { readLogo } from '../../../operations/cli/settings/settings.ts'
 import { Payments } from '../../../payment-soap/payments.ts'
 import { HistoryFile } from '../../../platform/terminal/history-file.ts'

@@ -6,7 +6,13 @@ import { fakeRecord } from '../../../office/work/audit-log.fixture.ts'
 import { withAuditLog } from '../../../office/work/audit-log.ts'
 import { fetchBankFile, getRun } from '../../../office/work/money/bank-file.ts'
 import { fetching } from '../../../office/work/money/fetches.ts'
-import * as payouts from '../../../office/work/money/payouts.ts'
+import {
+  cancelPayout,
+  markPayoutBounced,
+  markPayoutPaid,
+  markRunPaid,
+} from '../../../office/work/money/marks.ts'
+import { listPayouts } from '../../../office/work/money/payouts.ts'
 import { commandLineCall, type Office } from '../../../office/work/office.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import { bank, type Group } from './group.ts'
@@ -66,7 +72,7 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
     const office = { config, logger: silent, customers: fakeRecord(), products, productGroups }
     const call = () => commandLineCall(office as unknown as Office)
     const listed = async () =>
-      (await payouts.listPayouts(call(), { runId: id })).items.sort(
+      (await listPayouts.perform(call(), { runId: id })).items.sort(
         (a, b) => a.sellerId - b.sellerId,
       )
     return {
@@ -79,7 +85,7 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
         hooks.before = async (name) => name === 'noteFetch' && ++steps === step && event()
       },
       files: async () => (await listed()).map(({ file }) => file),
-      lastFetch: async () => (await getRun(call(), id)).fetches[0]?.serial,
+      lastFetch: async () => (await getRun.perform(call(), { id })).fetches[0]?.serial,
       async mailed(): Promise<number[]> {
         const text = "SELECT account_id FROM state.mails WHERE cause ->> 'kind' = 'payout'"
         const found = await Promise.all(groups.map(({ client }) => client.query(text)))
@@ -90,66 +96,77 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
 
   it('what SEPA leaves out stays open, and the next file has only that [M11]', async () => {
     const { call, files, mailed } = await newRun()
-    const first = await fetchBankFile(call(), id, { sepa, withoutRest: true })
+    const first = await fetchBankFile.perform(call(), { id, sepa, withoutRest: true })
     expect([first.name, sellersIn(first.text), first.rest]).toEqual([xml, [1, 2, 3], null])
     expect(await files()).toEqual([xml, xml, xml, null])
-    expect(await getRun(call(), id)).toMatchObject({
+    expect(await getRun.perform(call(), { id })).toMatchObject({
       files: [{ name: xml, open: { payouts: 3, amount: { amount: 6_006 } } }],
       unfiled: {
         amount: { amount: 4_004 },
         reasons: [{ payoutId: `${id}-4`, why: 'outside_eea' }],
       },
     })
-    const paid = await payouts.markRunPaid(call(), id, { reference, withoutFile: true })
+    const paid = await markRunPaid.perform(call(), { id, reference, withoutFile: true })
     expect([paid.marked, await mailed()]).toEqual([3, [1, 2, 3]])
-    await expect(payouts.markPaid(call(), `${id}-4`, { reference })).rejects.toThrow(
+    await expect(markPayoutPaid.perform(call(), { id: `${id}-4`, reference })).rejects.toThrow(
       'in no bank file',
     )
 
-    const next = await fetchBankFile(call(), id)
+    const next = await fetchBankFile.perform(call(), { id })
     expect([next.name, sellersIn(next.text), next.amount.amount]).toEqual([
       second('csv'),
       [4],
       4_004,
     ])
-    await expect(payouts.markRunPaid(call(), id, { reference })).rejects.toThrow('Say which')
-    const { run } = await payouts.markRunPaid(call(), id, { reference, files: [next.name] })
+    await expect(markRunPaid.perform(call(), { id, reference })).rejects.toThrow('Say which')
+    const { run } = await markRunPaid.perform(call(), { id, reference, files: [next.name] })
     expect([run.counts.paid.amount.amount, await mailed()]).toEqual([10_010, [1, 2, 3, 4]])
   })
 
   it('the rest of a SEPA file is a file of its own, also when it is fetched again [M11]', async () => {
     const { call, files, lastFetch, mailed } = await newRun()
-    const first = await fetchBankFile(call(), id, { sepa })
+    const first = await fetchBankFile.perform(call(), { id, sepa })
     expect(await files()).toEqual([xml, xml, xml, rest])
-    await expect(payouts.markRunPaid(call(), id, { reference })).rejects.toThrow('Say which')
-    await expect(fetchBankFile(call(), id)).rejects.toThrow('Confirm that you need it again')
-    const copy = await fetchBankFile(call(), id, { lastFetch: await lastFetch() })
+    await expect(markRunPaid.perform(call(), { id, reference })).rejects.toThrow('Say which')
+    await expect(fetchBankFile.perform(call(), { id })).rejects.toThrow(
+      'Confirm that you need it again',
+    )
+    const copy = await fetchBankFile.perform(call(), { id, lastFetch: await lastFetch() })
     expect([copy.name, copy.text]).toEqual([rest, first.rest?.text])
-    expect(await fetchBankFile(call(), id, { sepa, lastFetch: await lastFetch() })).toEqual(first)
-    await payouts.markRunPaid(call(), id, { reference, files: [xml] })
+    expect(await fetchBankFile.perform(call(), { id, sepa, lastFetch: await lastFetch() })).toEqual(
+      first,
+    )
+    await markRunPaid.perform(call(), { id, reference, files: [xml] })
     expect(await mailed()).toEqual([1, 2, 3])
   })
 
   it('a payout gets into another format only if its file is replaced [M11]', async () => {
     const { call, files, lastFetch, mailed } = await newRun()
-    await fetchBankFile(call(), id)
+    await fetchBankFile.perform(call(), { id })
     for (const more of [{}, { file: csv }]) {
-      const asSepa = fetchBankFile(call(), id, { sepa, lastFetch: await lastFetch(), ...more })
+      const asSepa = fetchBankFile.perform(call(), {
+        id,
+        sepa,
+        lastFetch: await lastFetch(),
+        ...more,
+      })
       await expect(asSepa).rejects.toThrow('could pay them twice')
     }
-    await payouts.markBounced(call(), `${id}-1`, { reason: 'The account is closed.' })
-    const replacing = [call(), id, { sepa, withoutRest: true, replaces: csv }] as const
-    const file = await fetchBankFile(...replacing)
+    await markPayoutBounced.perform(call(), { id: `${id}-1`, reason: 'The account is closed.' })
+    const replacing = [call(), { id, sepa, withoutRest: true, replaces: csv }] as const
+    const file = await fetchBankFile.perform(...replacing)
     expect([file.name, sellersIn(file.text)]).toEqual([second('xml'), [2, 3]])
     expect(file.text).toContain(`<MsgId>${id}-file2</MsgId>`)
-    expect(await fetchBankFile(...replacing)).toEqual(file)
-    await expect(fetchBankFile(call(), id, { replaces: csv })).rejects.toThrow('No open payout')
+    expect(await fetchBankFile.perform(...replacing)).toEqual(file)
+    await expect(fetchBankFile.perform(call(), { id, replaces: csv })).rejects.toThrow(
+      'No open payout',
+    )
     expect(await files()).toEqual([csv, file.name, file.name, null])
-    await payouts.markRunPaid(call(), id, { reference, files: [csv] })
+    await markRunPaid.perform(call(), { id, reference, files: [csv] })
     expect(await mailed()).toEqual([])
 
     const cancel = (seller: number) =>
-      payouts.cancelPayout(call(), `${id}-${seller}`, { reason: 'No.' })
+      cancelPayout.perform(call(), { id: `${id}-${seller}`, reason: 'No.' })
     await expect(cancel(2)).rejects.toThrow(`is in ${file.name}`)
     expect((await cancel(4)).isChanged).toBe(true)
   })
@@ -160,12 +177,14 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
       if (name === 'noteFetch' && group === 1) throw new AppError('UNAVAILABLE')
     }
     const first = call()
-    await expect(fetchBankFile(first, id)).rejects.toMatchObject({ code: 'UNAVAILABLE' })
+    await expect(fetchBankFile.perform(first, { id })).rejects.toMatchObject({
+      code: 'UNAVAILABLE',
+    })
     hooks.before = async () => undefined
     expect(await files()).toEqual([null, null, null, null])
-    expect(sellersIn((await fetchBankFile(first, id)).text)).toEqual([1, 2, 3, 4])
+    expect(sellersIn((await fetchBankFile.perform(first, { id })).text)).toEqual([1, 2, 3, 4])
     expect(await files()).toEqual([csv, csv, csv, csv])
-    await expect(fetchBankFile(call(), id)).rejects.toThrow('was fetched')
+    await expect(fetchBankFile.perform(call(), { id })).rejects.toThrow('was fetched')
   })
 
   // The first two store the moves, and the third finishes the fetch.
@@ -173,22 +192,26 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
     const { call, files, atStep, lastFetch, mailed } = await newRun()
     atStep(step, outage)
     const first = call()
-    await expect(fetchBankFile(first, id)).rejects.toMatchObject({ code: 'UNAVAILABLE' })
-    expect(await getRun(call(), id)).toMatchObject({
+    await expect(fetchBankFile.perform(first, { id })).rejects.toMatchObject({
+      code: 'UNAVAILABLE',
+    })
+    expect(await getRun.perform(call(), { id })).toMatchObject({
       files: [],
       unfiled: { payouts: 4 },
       fetches: [{ files: [] }],
     })
-    const paying = (more = {}) => payouts.markRunPaid(call(), id, { reference, ...more })
+    const paying = (more = {}) => markRunPaid.perform(call(), { id, reference, ...more })
     await expect(paying()).rejects.toThrow('is in a bank file')
     await expect(paying({ files: [csv] })).rejects.toThrow(`is in ${csv}`)
-    await expect(payouts.markPaid(call(), `${id}-1`, { reference })).rejects.toThrow('in no bank')
+    await expect(markPayoutPaid.perform(call(), { id: `${id}-1`, reference })).rejects.toThrow(
+      'in no bank',
+    )
 
-    await expect(fetchBankFile(call(), id)).rejects.toThrow('has not finished')
+    await expect(fetchBankFile.perform(call(), { id })).rejects.toThrow('has not finished')
     const again = { sepa, withoutRest: true, lastFetch: await lastFetch() }
-    const next = await fetchBankFile(call(), id, again)
+    const next = await fetchBankFile.perform(call(), { id, ...again })
     expect([next.name, sellersIn(next.text)]).toEqual([second('xml'), [1, 2, 3]])
-    await expect(fetchBankFile(first, id)).rejects.toThrow('was fetched')
+    await expect(fetchBankFile.perform(first, { id })).rejects.toThrow('was fetched')
     expect(await files()).toEqual([next.name, next.name, next.name, null])
     expect([(await paying()).marked, await mailed()]).toEqual([3, [1, 2, 3]])
   })
@@ -197,9 +220,11 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
     const { call, atStep, lastFetch } = await newRun()
     let text = ''
     atStep(step, async () => {
-      text = (await fetchBankFile(call(), id, { lastFetch: await lastFetch() })).text
+      text = (await fetchBankFile.perform(call(), { id, lastFetch: await lastFetch() })).text
     })
-    await expect(fetchBankFile(call(), id)).rejects.toMatchObject({ code: 'PAYOUT_REFUSED' })
+    await expect(fetchBankFile.perform(call(), { id })).rejects.toMatchObject({
+      code: 'PAYOUT_REFUSED',
+    })
     expect(sellersIn(text)).toEqual([1, 2, 3, 4])
   })
 
@@ -210,13 +235,13 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
       paused.resolve()
       return resumed.promise
     })
-    const slow = fetchBankFile(call(), id)
+    const slow = fetchBankFile.perform(call(), { id })
     await paused.promise
     atStep(1, () => {
       resumed.resolve()
       return slow
     })
-    const late = fetchBankFile(call(), id, { lastFetch: await lastFetch() })
+    const late = fetchBankFile.perform(call(), { id, lastFetch: await lastFetch() })
     await expect(late).rejects.toMatchObject({ code: 'PAYOUT_REFUSED' })
     expect([sellersIn((await slow).text), await files()]).toEqual([
       [1, 2, 3, 4],
@@ -226,20 +251,25 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
 
   it('a fetch gets no file if a payout is cancelled before it finishes [M11]', async () => {
     const { call, atStep } = await newRun()
-    atStep(3, () => payouts.cancelPayout(call(), `${id}-2`, { reason: 'No.' }))
-    await expect(fetchBankFile(call(), id)).rejects.toMatchObject({ code: 'PAYOUT_REFUSED' })
-    expect(sellersIn((await fetchBankFile(call(), id)).text)).toEqual([1, 3, 4])
+    atStep(3, () => cancelPayout.perform(call(), { id: `${id}-2`, reason: 'No.' }))
+    await expect(fetchBankFile.perform(call(), { id })).rejects.toMatchObject({
+      code: 'PAYOUT_REFUSED',
+    })
+    expect(sellersIn((await fetchBankFile.perform(call(), { id })).text)).toEqual([1, 3, 4])
   })
 
   it('a replacement that fails halfway leaves the payouts in the old file [M11]', async () => {
     const { call, files, atStep, lastFetch } = await newRun()
-    const old = await fetchBankFile(call(), id)
-    const replacing = () => fetchBankFile(call(), id, { sepa, withoutRest: true, replaces: csv })
+    const old = await fetchBankFile.perform(call(), { id })
+    const replacing = () =>
+      fetchBankFile.perform(call(), { id, sepa, withoutRest: true, replaces: csv })
     atStep(2, outage)
     await expect(replacing()).rejects.toMatchObject({ code: 'UNAVAILABLE' })
     expect(await files()).toEqual([csv, csv, csv, csv])
-    await expect(fetchBankFile(call(), id)).rejects.toThrow('Confirm that you need it again')
-    expect(await fetchBankFile(call(), id, { lastFetch: await lastFetch() })).toEqual(old)
+    await expect(fetchBankFile.perform(call(), { id })).rejects.toThrow(
+      'Confirm that you need it again',
+    )
+    expect(await fetchBankFile.perform(call(), { id, lastFetch: await lastFetch() })).toEqual(old)
     const { name, text } = await replacing()
     expect([sellersIn(text), await files()]).toEqual([
       [1, 2, 3],
@@ -249,22 +279,22 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
 
   it('a payout whose file is replaced meanwhile is not marked with the old one [M11]', async () => {
     const { call, hooks, mailed } = await newRun()
-    await fetchBankFile(call(), id)
+    await fetchBankFile.perform(call(), { id })
     let replacing: Promise<unknown> | undefined
     hooks.before = async (name) => {
       if (name !== 'markPayout') return
-      replacing ??= fetchBankFile(call(), id, { replaces: csv })
+      replacing ??= fetchBankFile.perform(call(), { id, replaces: csv })
       await replacing
     }
-    expect((await payouts.markRunPaid(call(), id, { reference })).marked).toBe(0)
+    expect((await markRunPaid.perform(call(), { id, reference })).marked).toBe(0)
     expect(await mailed()).toEqual([])
   })
 
   it('after a restore, only the payouts of a known file are marked together [M11, M13]', async () => {
     const { call, groups, mailed } = await newRun()
-    await fetchBankFile(call(), id, { sepa, withoutRest: true })
+    await fetchBankFile.perform(call(), { id, sepa, withoutRest: true })
     for (const group of groups) await group.restore()
-    await payouts.markRunPaid(call(), id, { reference })
+    await markRunPaid.perform(call(), { id, reference })
     expect(await mailed()).toEqual([1, 2, 3])
   })
 
@@ -277,10 +307,12 @@ export function fileTests(open: (options?: object) => Promise<Group>): void {
     }
     const [main, left] = [`payouts-${id}`, `payouts-${id}-rest`]
     expect(await files()).toEqual([main, main, main, left])
-    await expect(payouts.markRunPaid(call(), id, { reference })).rejects.toThrow('Say which')
-    await expect(fetchBankFile(call(), id, { lastFetch: 1 })).rejects.toThrow('pay them twice')
-    await payouts.markRunPaid(call(), id, { reference, files: [main] })
-    const file = await fetchBankFile(call(), id, { replaces: left })
+    await expect(markRunPaid.perform(call(), { id, reference })).rejects.toThrow('Say which')
+    await expect(fetchBankFile.perform(call(), { id, lastFetch: 1 })).rejects.toThrow(
+      'pay them twice',
+    )
+    await markRunPaid.perform(call(), { id, reference, files: [main] })
+    const file = await fetchBankFile.perform(call(), { id, replaces: left })
     expect([file.name, sellersIn(file.text), await mailed()]).toEqual([
       second('csv'),
       [4],

@@ -12,7 +12,7 @@ import { identityOf, signRequest } from '../../../integrations/consortium/signat
 import { fetchBankFile } from '../../../office/work/money/bank-file.ts'
 import { decideUnclear, goLive } from '../../../office/work/money/going-live.ts'
 import { makeRun } from '../../../office/work/money/runs.ts'
-import { recordPartnerPayment } from '../../../office/work/money/statements.ts'
+import { bookPartnerPayment } from '../../../office/work/money/statements.ts'
 import { readSums } from '../../../office/work/money/sums.ts'
 import { commandLineCall, type Office } from '../../../office/work/office.ts'
 import { checkLedger } from '../../../operations/audit/checks/money.ts'
@@ -69,7 +69,7 @@ function officeOf(...groups: Group[]) {
     return commandLineCall(office as unknown as Office)
   }
   const paidBy = async (name: keyof typeof settings): Promise<number> =>
-    (await makeRun(call(name))).run.total.amount.amount
+    (await makeRun.perform(call(name))).run.total.amount.amount
   return { call, checkouts, paidBy }
 }
 
@@ -106,14 +106,18 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
     }
     const payment = { direction: 'paid', amount: 900, reference: 'Transfer' } as const
     await expect(
-      recordPartnerPayment(call('mock'), { name: 'sud', month: '2023-11' }, payment),
+      bookPartnerPayment(call('mock'), { name: 'sud', month: '2023-11', ...payment }),
     ).rejects.toThrow('so it pays nobody')
     expect((await readSums(call('mock'))).payable).toBe(0)
     await expect(goLive(call('testKey'))).rejects.toThrow('a live STRIPE_SECRET_KEY')
-    const { run } = await makeRun(call('demo'))
+    const { run } = await makeRun.perform(call('demo'))
     expect(run.total.amount.amount).toBe(900)
-    await expect(fetchBankFile(call('mock'), run.id)).rejects.toThrow('so it pays nobody')
-    await expect(fetchBankFile(call('live'), run.id)).rejects.toThrow('may have test money')
+    await expect(fetchBankFile.perform(call('mock'), { id: run.id })).rejects.toThrow(
+      'so it pays nobody',
+    )
+    await expect(fetchBankFile.perform(call('live'), { id: run.id })).rejects.toThrow(
+      'may have test money',
+    )
   })
 
   it('going live ends test orders in all groups, and later only live sales are paid [M21]', async () => {
@@ -191,7 +195,7 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
       await earn(group, { sellerId: 8, price: 300 }),
     ].map(({ own }) => `order-${own.orderId}`) as [string, string]
 
-    const made = await makeRun(call('live'))
+    const made = await makeRun.perform(call('live'))
     expect(made.run.total.amount.amount).toBe(3_605)
     expect(made.leftOut).toMatchObject([{ sellerId: 8, why: 'unclear' }])
     expect((await group.calls.getLedgerSums({})).payable).toBe(0)
@@ -317,7 +321,7 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
       const group = await open()
       const { call } = officeOf(group)
       await earn(group, { price: 1_000, mode: 'test' })
-      const { id } = (await makeRun(call('demo'))).run
+      const { id } = (await makeRun.perform(call('demo'))).run
       const chosen = { ids: [`${id}-7`] }
       await goLive(call('live'))
       await expect(decideUnclear(call('live'), chosen, mode)).rejects.toThrow('is still open')
@@ -363,7 +367,7 @@ export function modeTests(open: (options?: object) => Promise<Group>): void {
     const group = await open()
     const { call, paidBy } = officeOf(group)
     await earn(group, { price: 1_000, mode: 'test' })
-    const { id: runId } = (await makeRun(call('demo'))).run
+    const { id: runId } = (await makeRun.perform(call('demo'))).run
     await earn(group, { price: 500, mode: 'live' })
     expect(await paidBy('live')).toBe(0)
     await group.calls.markPayout({ runId, sellerId: 7, state: 'cancelled', note: 'A test.' })

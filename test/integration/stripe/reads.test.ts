@@ -27,7 +27,8 @@ async function openOffice(refunds = 0) {
     ...shop,
     call,
     count: () => work.countProblems(office),
-    kinds: async () => (await work.listPaymentProblems(call)).items.map(({ kind }) => kind).sort(),
+    kinds: async () =>
+      (await work.listPaymentProblems.perform(call)).items.map(({ kind }) => kind).sort(),
     dispute: async () => account.dispute((await shop.captured()).checkoutId),
     pass(ms: number): void {
       clock.nowMs += ms
@@ -76,13 +77,13 @@ describe('the office', () => {
     for (let count = 0; count < 150; count += 1) account.refundInDashboard(checkoutId, 1)
     await dispute()
     const allow = account.refuse(/refunds.*starting_after/, forbidden())
-    const { items, ...rest } = await work.listPaymentProblems(call)
+    const { items, ...rest } = await work.listPaymentProblems.perform(call)
     expect([items.length, rest]).toMatchObject([101, { refundsMissing: true }])
     await expect(work.awaitPaymentProblems(call)).rejects.toThrow('Stripe refuses')
     allow()
     expect(await readsOf(kinds)).toEqual(['events', 'disputes', 'refunds'])
     expect(await kinds()).toHaveLength(151)
-    expect(await work.listPaymentProblems(call)).not.toHaveProperty('refundsMissing')
+    expect(await work.listPaymentProblems.perform(call)).not.toHaveProperty('refundsMissing')
   })
 
   it('reads only the payment whose old refund has failed [Y18]', async () => {

@@ -19,7 +19,7 @@ type Described = {
     'short' | 'long' | 'required' | 'optional' | 'argChoices' | 'hidden'
   >[]
   readonly commands: readonly Described[]
-  /** It hands its words to a program of its own, as `agora buyer` does. */
+  /** It shows its commands only when it is named, as `agora buyer` and `agora items` do. */
   readonly passesOn: boolean
 }
 

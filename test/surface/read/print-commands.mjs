@@ -16,16 +16,21 @@ EventEmitter.init = function (...options) {
 const choicesOf = ({ argChoices, description }) =>
   argChoices ?? /\bof ([a-z-]+(?:, [a-z-]+)+)(?:$|;| \()/.exec(description)?.[1].split(', ')
 
+/** A group such as `agora items` gets its commands only when it is named. */
+const isUnfilled = ({ commands, parent, _actionHandler }) =>
+  commands.length === 0 && !_actionHandler && parent?._lifeCycleHooks.preSubcommand !== undefined
+
 const describe = (command) => ({
   names: [command.name(), ...command.aliases()],
   hidden: command._hidden,
   operands: command.registeredArguments.map((operand) => choicesOf(operand) ?? []),
   flags: command.options.map((option) => ({ ...option, argChoices: choicesOf(option) })),
   commands: command.commands.map(describe),
-  passesOn: command._passThroughOptions,
+  passesOn: command._passThroughOptions || isUnfilled(command),
 })
 
 process.once('exit', () => {
   const program = created.findLast(({ rawArgs }) => rawArgs.length > 0)
-  writeFileSync(3, JSON.stringify(describe(program)))
+  const group = program._lifeCycleHooks.preSubcommand && program._findCommand(program.args[0])
+  writeFileSync(3, JSON.stringify(describe(group ?? program)))
 })

@@ -3,7 +3,7 @@ import { Undo2 } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import { orderLimits } from '../../../common/orders/orders.ts'
 import type { ManagedOrderBody } from '../../../office/api/bodies.ts'
-import type { OrderRefundRequest } from '../../../office/api/order-requests.ts'
+import type { OrderRefundRequest } from '../../../office/work/order-decisions.ts'
 import { leftOf } from '../../../roles/api/order-money.ts'
 import {
   hasGotPart,

@@ -2,23 +2,35 @@
  * The operator's decisions about a lost payment. Each is recorded before money moves, and each
  * step after that can be repeated. So the same decision finishes one that was interrupted.
  */
-import { paymentsOf } from '../../../../purchases/payments/providers.ts'
 import { AppError } from '../../../../common/errors.ts'
 import { HOUSE_SELLER } from '../../../../common/ids.ts'
 import { type Credit, creditedIn, type LostState } from '../../../../common/lost-payments.ts'
 import { formatMoney } from '../../../../common/money.ts'
 import { groupOfItem } from '../../../../common/product-groups.ts'
+import { paymentsOf } from '../../../../purchases/payments/providers.ts'
+import { printResult } from '../../../../roles/cli/output.ts'
 import { unkeyedContext } from '../../../../roles/server/groups.ts'
-import * as api from '../../../api/money/lost-payments.ts'
-import { withNote } from '../../../api/requests.ts'
+import type * as api from '../../../api/money/lost-payments.ts'
+import {
+  lostDecision,
+  type LostDecisionBody,
+  lostKeeping,
+  lostKey,
+  lostRefund,
+} from '../../../api/money/lost-payments.ts'
+import * as requests from '../../../api/requests.ts'
+import type { Connection } from '../../../cli/command.ts'
 import { finishing, withAuditLog } from '../../audit-log.ts'
-import { checked, type OfficeCall } from '../../office.ts'
+import { operationsOf } from '../../define.ts'
+import type { OfficeCall } from '../../office.ts'
 import { moneyAt } from '../sums.ts'
 import { canBePaid, findLost, planFor } from './list.ts'
 import { follow, type Followed, modeOf } from './provider.ts'
 import { advanceLost, lastRefundId, type LostPayment } from './records.ts'
-import { areCreditsOf, creditsOf, type Share, sellerIdIn, sumOfShares } from './shares.ts'
+import { areCreditsOf, creditsOf, sellerIdIn, type Share, sumOfShares } from './shares.ts'
 import { countLostUnits, takenText } from './stock.ts'
+
+const define = operationsOf('Lost payments')
 
 type Outcome = api.LostDecisionBody['outcome']
 
@@ -62,33 +74,48 @@ function recorded<Result>(
   return withAuditLog(call, { action, subject, note }, work)
 }
 
-/** All that is left. PURCHASE_NOT_FOUND, ILLEGAL_TRANSITION, NOT_REFUNDABLE, PAYMENT_UNAVAILABLE. */
-export async function refundLostPayment(
-  call: OfficeCall,
-  given: string,
-  request: api.LostRefundRequest = {},
-): Promise<api.LostDecisionBody> {
-  const { note, restock } = checked(api.lostRefund, request)
-  const found = await find(call, given, 'refunded')
-  const done = { id: found.id, outcome: 'refunded' } as const
-  if (found.state === 'refunded') return { ...done, steps: [] }
-  const { lost, details } = await follow(call, found)
-  if (lost.state === 'refunded') return { ...done, steps: [] }
-  requireState(lost, 'open', 'refunding')
-  return await recorded(call, { action: 'refund lost payment', lost, note }, async () => {
-    const decided = lost.state === 'open' ? await advanceLost(call, lost, 'refunding') : lost
-    if (decided.state === 'refunded') return { ...done, steps: [] }
-    requireState(decided, 'refunding')
-    const steps = await giveBack(call, decided, details.amountLeft)
-    await finishing('The buyer has the money. Repeat the refund to finish it.', async () => {
-      steps.push(...(await takeSalesBack(call, decided, restock)))
-      const putting = { ...call, groups: call.office.productGroups, restock }
-      if (restock) steps.push(...(await countLostUnits({ lost: decided, details }, putting)))
-      await advanceLost(call, decided, 'refunded', { amountLeft: 0 })
+const repeats = 'A repeat changes nothing, or finishes one that was interrupted.'
+
+const lostNote = { help: 'why; only for the record', default: '' }
+
+/** All that is left of it. */
+export const refundLostPayment = define({
+  route: 'POST /v1/lost-payments/{id}/refund',
+  summary: 'Give a lost payment back',
+  description: repeats,
+  params: lostKey,
+  body: lostRefund,
+  answer: lostDecision,
+  problems: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION', 'NOT_REFUNDABLE', 'PAYMENT_UNAVAILABLE'],
+  async run(call, { id, note, restock }) {
+    const found = await find(call, id, 'refunded')
+    const done = { id: found.id, outcome: 'refunded' } as const
+    if (found.state === 'refunded') return { ...done, steps: [] }
+    const { lost, details } = await follow(call, found)
+    if (lost.state === 'refunded') return { ...done, steps: [] }
+    requireState(lost, 'open', 'refunding')
+    return await recorded(call, { action: 'refund lost payment', lost, note }, async () => {
+      const decided = lost.state === 'open' ? await advanceLost(call, lost, 'refunding') : lost
+      if (decided.state === 'refunded') return { ...done, steps: [] }
+      requireState(decided, 'refunding')
+      const steps = await giveBack(call, decided, details.amountLeft)
+      await finishing('The buyer has the money. Repeat the refund to finish it.', async () => {
+        steps.push(...(await takeSalesBack(call, decided, restock)))
+        const putting = { ...call, groups: call.office.productGroups, restock }
+        if (restock) steps.push(...(await countLostUnits({ lost: decided, details }, putting)))
+        await advanceLost(call, decided, 'refunded', { amountLeft: 0 })
+      })
+      return { ...done, steps }
     })
-    return { ...done, steps }
-  })
-}
+  },
+  command: {
+    name: 'refund',
+    description: 'give the money back',
+    arguments: { id: '' },
+    flags: { note: lostNote, restock: 'put its units back on sale' },
+    print: printDecision,
+  },
+})
 
 async function giveBack(call: OfficeCall, lost: LostPayment, amount: number): Promise<string[]> {
   if (amount === 0) return []
@@ -124,33 +151,41 @@ async function takeSalesBack(
   return [`counted ${goods} as refunded, ${restock ? 'to be sold again' : 'without restocking'}`]
 }
 
-/** PURCHASE_NOT_FOUND, ILLEGAL_TRANSITION, ACCOUNT_NOT_FOUND, PAYMENT_UNAVAILABLE. */
-export async function keepLostPayment(
-  call: OfficeCall,
-  given: string,
-  request: api.LostKeepingRequest = {},
-): Promise<api.LostDecisionBody> {
-  const { note, shares: named } = checked(api.lostKeeping, request)
-  const found = await find(call, given, 'kept')
-  const isDecided = found.state === 'keeping' || found.state === 'kept'
-  const followed = isDecided ? undefined : await follow(call, found)
-  const lost = followed?.lost ?? found
-  requireKeepable(lost, named, 'open')
-  const done = { id: lost.id, outcome: 'kept' } as const
-  if (lost.state === 'kept') return { ...done, steps: [] }
-  const credits = followed && lost.state === 'open' && (await creditsFor(call, followed, named))
-  return await recorded(call, { action: 'keep lost payment', lost, note }, async () => {
-    const decided = credits ? await advanceLost(call, lost, 'keeping', { credits }) : lost
-    requireKeepable(decided, named)
-    if (decided.state === 'kept') return { ...done, steps: [] }
-    return await finishing('The money is kept. Repeat that to finish it.', async () => {
-      const steps = [`kept ${shown(call, decided.amountLeft)}`]
-      for (const one of decided.credits) steps.push(...(await credit(call, decided, one)))
-      await advanceLost(call, decided, 'kept')
-      return { ...done, steps }
+export const keepLostPayment = define({
+  route: 'POST /v1/lost-payments/{id}/keep',
+  summary: 'Keep a lost payment, and credit its sellers',
+  description: `The commission is that of today. ${repeats}`,
+  params: lostKey,
+  body: lostKeeping,
+  answer: lostDecision,
+  problems: [
+    'PURCHASE_NOT_FOUND',
+    'ILLEGAL_TRANSITION',
+    'ACCOUNT_NOT_FOUND',
+    'PAYMENT_UNAVAILABLE',
+  ],
+  async run(call, { id, note, shares: named }) {
+    const found = await find(call, id, 'kept')
+    const isDecided = found.state === 'keeping' || found.state === 'kept'
+    const followed = isDecided ? undefined : await follow(call, found)
+    const lost = followed?.lost ?? found
+    requireKeepable(lost, named, 'open')
+    const done = { id: lost.id, outcome: 'kept' } as const
+    if (lost.state === 'kept') return { ...done, steps: [] }
+    const credits = followed && lost.state === 'open' && (await creditsFor(call, followed, named))
+    return await recorded(call, { action: 'keep lost payment', lost, note }, async () => {
+      const decided = credits ? await advanceLost(call, lost, 'keeping', { credits }) : lost
+      requireKeepable(decided, named)
+      if (decided.state === 'kept') return { ...done, steps: [] }
+      return await finishing('The money is kept. Repeat that to finish it.', async () => {
+        const steps = [`kept ${shown(call, decided.amountLeft)}`]
+        for (const one of decided.credits) steps.push(...(await credit(call, decided, one)))
+        await advanceLost(call, decided, 'kept')
+        return { ...done, steps }
+      })
     })
-  })
-}
+  },
+})
 
 /** Throws ILLEGAL_TRANSITION if it was decided otherwise, also if only for other sellers. */
 function requireKeepable(
@@ -202,18 +237,34 @@ async function credit(call: OfficeCall, lost: LostPayment, one: Credit): Promise
   return [...(isPaid ? [`credited ${shown(call, net)} to ${payee}${less}`] : []), ...units]
 }
 
-/** The marketplace bears a refund whose record is lost. PURCHASE_NOT_FOUND, ILLEGAL_TRANSITION. */
-export async function writeOffLostRefund(
-  call: OfficeCall,
-  given: string,
-  request: { readonly note?: string | undefined } = {},
-): Promise<api.LostDecisionBody> {
-  const { note } = checked(withNote, request)
-  const lost = await find(call, given, 'written_off')
-  const done = { id: lost.id, outcome: 'written_off' } as const
-  if (lost.state === 'written_off') return { ...done, steps: [] }
-  await recorded(call, { action: 'write off lost refund', lost, note }, () =>
-    advanceLost(call, lost, 'written_off'),
-  )
-  return { ...done, steps: [`wrote ${shown(call, lost.amountLeft)} off`] }
+export const writeOffLostRefund = define({
+  route: 'POST /v1/lost-payments/{id}/write-off',
+  summary: 'Let the marketplace bear a refund whose record is lost',
+  description: 'No money moves. A repeat changes nothing.',
+  params: lostKey,
+  body: requests.withNote,
+  answer: lostDecision,
+  problems: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
+  async run(call, { id, note }) {
+    const lost = await find(call, id, 'written_off')
+    const done = { id: lost.id, outcome: 'written_off' } as const
+    if (lost.state === 'written_off') return { ...done, steps: [] }
+    await recorded(call, { action: 'write off lost refund', lost, note }, () =>
+      advanceLost(call, lost, 'written_off'),
+    )
+    return { ...done, steps: [`wrote ${shown(call, lost.amountLeft)} off`] }
+  },
+  command: {
+    name: 'write-off',
+    description: 'let the marketplace bear a refund whose record is lost',
+    arguments: { id: '' },
+    flags: { note: lostNote },
+    print: printDecision,
+  },
+})
+
+export function printDecision(decision: LostDecisionBody, connection: Connection): void {
+  const { id, outcome, steps } = decision
+  const before = `${id} was ${outcome.replace('_', ' ')} already, so nothing was changed.`
+  printResult(connection, decision, steps.length > 0 ? `${id}: ${steps.join('; ')}.` : before)
 }

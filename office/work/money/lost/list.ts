@@ -9,10 +9,12 @@ import {
 } from '../../../../common/lost-payments.ts'
 import { sumOfPostage } from '../../../../common/orders/shipping.ts'
 import { hasLiveKey } from '../../../../integrations/stripe/config.ts'
-import type { PageBody } from '../../../../roles/api/bodies.ts'
+import { page } from '../../../../roles/api/bodies.ts'
 import { timeOf } from '../../../../roles/server/wire.ts'
-import { type LostPaymentBody, lostKey } from '../../../api/money/lost-payments.ts'
-import { type AccountKey, type CursorQuery, page } from '../../../api/requests.ts'
+import { lostKey, lostPayment, type LostPaymentBody } from '../../../api/money/lost-payments.ts'
+import * as requests from '../../../api/requests.ts'
+import type { AccountKey } from '../../../api/requests.ts'
+import { operationsOf } from '../../define.ts'
 import { buyerOf, lookUpNames, sellerOf } from '../../names.ts'
 import { checked, type OfficeCall, pageOf, unlessNotFound } from '../../office.ts'
 import { dashboardUrl } from '../problems.ts'
@@ -20,6 +22,8 @@ import { moneyAt, readSums } from '../sums.ts'
 import { follow, type Followed, modeOf, recordedDetails } from './provider.ts'
 import { type LostPayment, readLost, readLostPage } from './records.ts'
 import { goodsOf, nothingToCredit, type Plan, planOf, sellerIdIn } from './shares.ts'
+
+const define = operationsOf('Lost payments')
 
 /** Stripe allows 25 requests a second. */
 const AT_ONCE = 5
@@ -30,27 +34,31 @@ const RESERVE_MS = 2_000
 type Seen = Followed & { readonly failure?: string }
 
 /** By id. A page may be short, because those that have ended at the provider leave it. */
-export async function listLostPayments(
-  call: OfficeCall,
-  filters: CursorQuery = {},
-): Promise<PageBody<LostPaymentBody>> {
-  const query = checked(page, filters)
-  const { payments, nextCursor } = await readLostPage(call, {
-    ...query,
-    cursor: query.cursor ?? '',
-  })
-  const bodies: LostPaymentBody[] = []
-  let failure: string | undefined
-  for (let from = 0; from < payments.length; from += AT_ONCE) {
-    const some = payments.slice(from, from + AT_ONCE)
-    const seen = await Promise.all(some.map((lost) => see(call, lost, failure)))
-    // A provider that is down would cost its time limit again and again.
-    if (seen.every((one) => one.failure)) failure = seen[0]?.failure
-    const waiting = seen.filter(({ lost }) => isWaitingState(lost.state))
-    bodies.push(...(await Promise.all(waiting.map((one) => bodyOf(call, one)))))
-  }
-  return pageOf(bodies, '/v1/lost-payments', query, nextCursor)
-}
+export const listLostPayments = define({
+  route: 'GET /v1/lost-payments',
+  summary: 'List the lost payments that wait for a decision',
+  description:
+    'The provider is asked about each. One that is refunded or disputed there is left out.',
+  query: requests.page,
+  answer: page(lostPayment),
+  async run(call, query) {
+    const { payments, nextCursor } = await readLostPage(call, {
+      ...query,
+      cursor: query.cursor ?? '',
+    })
+    const bodies: LostPaymentBody[] = []
+    let failure: string | undefined
+    for (let from = 0; from < payments.length; from += AT_ONCE) {
+      const some = payments.slice(from, from + AT_ONCE)
+      const seen = await Promise.all(some.map((lost) => see(call, lost, failure)))
+      // A provider that is down would cost its time limit again and again.
+      if (seen.every((one) => one.failure)) failure = seen[0]?.failure
+      const waiting = seen.filter(({ lost }) => isWaitingState(lost.state))
+      bodies.push(...(await Promise.all(waiting.map((one) => bodyOf(call, one)))))
+    }
+    return pageOf(bodies, '/v1/lost-payments', query, nextCursor)
+  },
+})
 
 async function see(call: OfficeCall, lost: LostPayment, failure?: string): Promise<Seen> {
   const unasked = { lost, details: recordedDetails(lost) }
