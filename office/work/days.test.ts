@@ -22,6 +22,10 @@ describe('the last days', () => {
     expect(starts(2, 'America/Denver', '2026-11-02T12:00Z')).toEqual(autumn)
   })
 
+  it('are also found by a name that only Intl knows', () => {
+    expect(starts(1, 'PST', '2026-01-01T12:00Z')).toEqual({ '2026-01-01': '01-01T08' })
+  })
+
   it('begin with the first hour that begins on them', () => {
     expect(starts(1, 'Asia/Kolkata', '2026-03-02T12:00Z')).toEqual({ '2026-03-02': '03-01T19' })
   })

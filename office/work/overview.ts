@@ -20,7 +20,7 @@ const define = operationsOf('Overview and mail')
 
 function isTimeZone(timeZone: string): boolean {
   try {
-    return Boolean(new Intl.DateTimeFormat('en', { timeZone }))
+    return lastDays(1, timeZone, Date.now()).length > 0
   } catch {
     return false
   }
