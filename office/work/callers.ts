@@ -2,8 +2,6 @@
  * Finds somebody by what she can say on the phone: the beginning of a name or an email address, a
  * pickup code or a tracking number. Nothing here leads to an account that was erased.
  */
-import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
-import { AppError } from '../../common/errors.ts'
 import { isEmail } from '../../common/office/mail.ts'
 import type { AccountRole } from '../../common/office/standing.ts'
 import { codePointLength, NAME_LENGTH_MAX, usernameKey } from '../../common/unicode.ts'
@@ -20,7 +18,7 @@ import { orderBodies } from './orders.ts'
 export const FOUND_MAX = 10
 
 /** The text of one search, and what its parts have had to leave out. */
-export type Search = { readonly text: string; hasMore: boolean; awaitsUpgrade: boolean }
+export type Search = { readonly text: string; hasMore: boolean }
 
 type FoundAccount = FoundBody['accounts'][number]
 
@@ -40,23 +38,6 @@ const isErased = ({ deletion }: ManagedAccountBody): boolean =>
 async function readAccounts(call: OfficeCall, keys: AccountKey[]): Promise<ManagedAccountBody[]> {
   const found = await Promise.all(keys.map((key) => readAccount(call, key).catch(unlessNotFound)))
   return found.filter((account) => account !== undefined)
-}
-
-/** Undefined while all replicas of the group still run a release that lacks the query. */
-async function askGroup<Reply extends { readonly hasMore: boolean }>(
-  call: OfficeCall,
-  search: Search,
-  ask: (options: { readonly deadline: Deadline }) => Promise<Reply>,
-): Promise<Reply | undefined> {
-  try {
-    const reply = await ask({ deadline: unlessUpgrading(call.withDeadline().deadline) })
-    if (reply.hasMore) search.hasMore = true
-    return reply
-  } catch (error) {
-    if (!(error instanceof AppError && error.details.awaitsUpgrade)) throw error
-    search.awaitsUpgrade = true
-    return undefined
-  }
 }
 
 /** Sellers come first. `id`: the text, if it is a number. */
@@ -105,11 +86,13 @@ async function byName(
   role: AccountRole,
 ): Promise<FoundAccount[]> {
   const { text } = search
-  const request = { context: {}, role: wireRoles[role], text, email: tidyEmail(text) }
-  const reply = await askGroup(call, search, (options) =>
-    call.office.customers.searchAccounts({ ...request, limit: FOUND_MAX }, options),
+  const wanted = { role: wireRoles[role], text, email: tidyEmail(text), limit: FOUND_MAX }
+  const { accounts, hasMore } = await call.office.customers.searchAccounts(
+    { ...wanted, context: {} },
+    call.withDeadline(),
   )
-  return (reply?.accounts ?? []).flatMap(({ account, foundBy }) => {
+  if (hasMore) search.hasMore = true
+  return accounts.flatMap(({ account, foundBy }) => {
     if (account === null) return []
     const body = managedAccountBody(account)
     return foundBy === body.name || foundBy === body.email ? body : { ...body, foundBy }
@@ -131,11 +114,10 @@ export async function findParcels(
   const request = { context: {}, text: search.text, limit: FOUND_MAX }
   const replies = await Promise.all(
     call.office.productGroups.map((group) =>
-      readPart((part) =>
-        askGroup(part, search, (options) => group.searchManagedOrders(request, options)),
-      ),
+      readPart((part) => group.searchManagedOrders(request, part.withDeadline())),
     ),
   )
+  if (replies.some((one) => one?.hasMore)) search.hasMore = true
   const orders = firstOnes(replies.flatMap((one) => one?.orders ?? []).sort(openFirst), search)
   const keys = orders.flatMap((order) => buyerOf(order) ?? [])
   const [bodies, buyers] = await Promise.all([

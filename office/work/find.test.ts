@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { AppError, awaitsUpgrade } from '../../common/errors.ts'
+import { AppError } from '../../common/errors.ts'
 import { findAnything } from './find.ts'
 import { commandLineCall, type Office } from './office.ts'
 
@@ -21,17 +21,11 @@ function search(searchAccounts: unknown, ...searchesOfGroups: readonly unknown[]
   return findAnything(commandLineCall(office as unknown as Office), 'ada')
 }
 
-it('finds usernames while the groups await their upgrade, and says what waits', async () => {
-  expect(await search(fails(awaitsUpgrade()), fails(awaitsUpgrade()))).toMatchObject({
-    accounts: [{ username: 'ada' }],
-    missing: [expect.stringMatching(/^Names, pickup codes .* once the upgrade is done/)],
-  })
-})
-
 it('asks every products group, and says once that some have not answered', async () => {
   const down = fails(new AppError('UNAVAILABLE'))
   const crowded = async () => ({ orders: [], hasMore: true })
   expect(await search(nothing, down, down, crowded)).toMatchObject({
+    accounts: [{ username: 'ada' }],
     hasMore: true,
     missing: [expect.stringMatching(/^Items and orders may be missing/)],
   })

@@ -26,7 +26,7 @@ export async function findAnything(call: OfficeCall, text: string): Promise<Foun
   const [, digits] = /^#?([1-9]\d{0,14})$/.exec(text) ?? []
   const number = digits === undefined ? undefined : Number(digits)
   const parts = new Parts(call)
-  const search: Search = { text, hasMore: false, awaitsUpgrade: false }
+  const search: Search = { text, hasMore: false }
   const [accounts, parcels, items = [], purchase, order] = await Promise.all([
     findAccounts(call, search, number),
     findParcels(call, search, (read) => parts.read(goods, read)),
@@ -36,14 +36,13 @@ export async function findAnything(call: OfficeCall, text: string): Promise<Foun
       ? undefined
       : parts.read(goods, (part) => getOrder.perform(part, { id: number }).catch(unlessNotFound)),
   ])
-  const waiting = 'Names, pickup codes and tracking numbers are found once the upgrade is done.'
   return {
     accounts: withoutRepeats([...parcels.buyers, ...accounts], subjectOf),
     items,
     purchases: purchase ? [await purchaseBody(call, purchase)] : [],
     orders: withoutRepeats([...listOf(order), ...parcels.orders], ({ id }) => id),
     ...(search.hasMore && { hasMore: true }),
-    missing: [...new Set(parts.missing), ...(search.awaitsUpgrade ? [waiting] : [])],
+    missing: [...new Set(parts.missing)],
   }
 }
 
