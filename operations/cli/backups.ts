@@ -1,4 +1,4 @@
-/** The commands `./agora backup` and `./agora restore`. */
+/** The commands `./agora backup`, `restore`, `confirm-move` and `rehearse`. */
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { AppError, errorTable } from '../../common/errors.ts'
 import type { Tolerance } from '../../platform/config.ts'
@@ -11,7 +11,6 @@ import { type Cluster, operatorCluster, plannedCluster } from '../cluster/cluste
 import { keepDaysMax } from '../cluster/config/backups.ts'
 import { addClusterCommand, parseCount } from '../cluster/flags.ts'
 import { keepSecret } from '../cluster/secrets/keep.ts'
-import { addCopyCommands } from './copies.ts'
 
 const exitCodesHelp = `
 Exit codes: 0 done, 1 failed, 2 refused, 7 a group or the payment service does not answer.`
@@ -199,4 +198,19 @@ async function exitCodeOf(work: () => Promise<unknown>): Promise<number> {
     say(error.message)
     return errorTable[error.code].retry === undefined ? exitCodes.error : exitCodes.unavailable
   }
+}
+
+const copyHelp = '\nSee docs/reference/restore.md.\nExit codes: 0 done, 2 refused.'
+
+function addCopyCommands(program: Command): void {
+  addClusterCommand(program, 'confirm-move', 'say that a data directory was moved, and is no copy')
+    .addHelpText('after', copyHelp)
+    .action(async ({ dataDir }) => (await import('../restore/copied.ts')).confirmMove(dataDir))
+  addClusterCommand(program, 'rehearse', 'cut a copied data directory off from the outside')
+    .addHelpText('after', copyHelp)
+    .action(async ({ dataDir }) => {
+      if (dataDir === undefined) throw new UsageError('Name the copy with --data-dir.')
+      const { rehearseIn } = await import('../restore/copied.ts')
+      rehearseIn(dataDir)
+    })
 }
