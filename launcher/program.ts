@@ -25,19 +25,19 @@ import { addStatusCommand } from '../operations/cluster/status/command-line.ts'
 import { addBackupKeyCommand } from '../operations/backup/automatic/command-line.ts'
 import { addAuditCommand } from '../operations/audit/command-line.ts'
 import { addAfterRestoreCommand, addBackupCommands } from '../operations/cli/backups.ts'
-import { addBusinessCommands } from '../operations/cli/businesses/command-line.ts'
-import { addConsortiumCommands } from '../operations/cli/consortium/command-line.ts'
-import { addFeedCommand } from '../operations/cli/feed/command-line.ts'
 import {
+  addBusinessCommands,
+  addFeedCommand,
   addModerationCommands,
   addMoneyCommands,
   addOfficeCommands,
   addPurchaseCommands,
   addRecordCommands,
   addSettingsCommands,
+  addStripeCommands,
 } from '../operations/cli/command-line.ts'
+import { addConsortiumCommands } from '../operations/cli/consortium/command-line.ts'
 import { addReplaceLedgerCommand, addSettleCommand } from '../operations/settle/command-line.ts'
-import { addStripeCommands } from '../operations/cli/stripe/command-line.ts'
 import { isPackage, packageRoot } from '../platform/assets.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { write } from '../platform/terminal/style.ts'

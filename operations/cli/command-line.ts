@@ -3,10 +3,12 @@
  * this file, so it loads the office's declarations only for the command or the group that is named.
  */
 import { Argument, type Command, InvalidArgumentError, Option } from 'commander'
+import { businessPattern, businessRule } from '../../common/businesses.ts'
 import { type Tier, tiers } from '../../common/fair-queue.ts'
 import type { WithOrders } from '../../roles/cli/orders/commands.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
 import { addOrdersCommand, type Shipper } from '../../seller/cli/orders.ts'
+import { existingCluster } from '../cluster/cluster.ts'
 import type { Duty } from '../cluster/duties.ts'
 import { addClusterCommand, dataDirOption, parseAddress } from '../cluster/flags.ts'
 import {
@@ -152,4 +154,69 @@ export function addMoneyCommands(program: Command): void {
     .action((id: number, flags) =>
       runConnected(flags, async (to) => (await views()).receipt(to, id)),
     )
+}
+
+const clients = () => import('./businesses/clients.ts')
+
+function parseName(text: string): string {
+  if (businessPattern.test(text)) return text
+  throw new InvalidArgumentError(`Expected ${businessRule}.`)
+}
+
+export function addBusinessCommands(program: Command): void {
+  const parent = program
+    .command('businesses')
+    .description("say to which business the portals' clients and orders belong")
+  addOfficeCommand(parent, 'clients', 'list the clients that all businesses share')
+    .argument('[business]', 'list those of this business instead', parseName)
+    .action((business: string | undefined, flags) =>
+      runConnected(flags, async (connection) => (await clients()).list(connection, business)),
+    )
+  addOfficeCommand(parent, 'assign', 'give shared clients and their orders to one business')
+    .argument('<business>', 'the name of its key in PORTAL_KEYS', parseName)
+    .argument('[clients...]', 'their ids')
+    .option('--all', 'all clients')
+    .option('--from <business>', 'take them from this business instead', parseName)
+    .action((to: string, ids: string[], flags) =>
+      runConnected(flags, async (connection) =>
+        (await clients()).assign(connection, { to, ids }, flags),
+      ),
+    )
+}
+
+export function addFeedCommand(program: Command): void {
+  addClusterCommand(
+    program,
+    'feed',
+    'print all that the marketplace has, then each change, as lines of JSON',
+  )
+    .addOption(new Option('--new', 'only what happens from now on').conflicts('cursor'))
+    .option('--cursor <cursor>', 'go on after a cursor that it has printed')
+    .addHelpText('after', '\nExit code 5: the cursor is too old. See docs/integrating/feed.md.')
+    .action(async (flags) => {
+      const { printFeed } = await import('./feed/print-feed.ts')
+      const cursor = flags.new ? 'now' : (flags.cursor ?? '')
+      process.exitCode = await printFeed(existingCluster(flags.dataDir), cursor)
+    })
+}
+
+const stripeHelp = `
+It reads STRIPE_SECRET_KEY, STRIPE_MARKETPLACE and CURRENCY, and needs no running cluster.
+Stripe's page cannot be paid through its API, so it prints four links and waits until you have
+paid each with a test card. See docs/operating/stripe.md.
+Exit codes: 0 all is as Agora expects, 2 a live key or a wrong setting, 5 a check has failed,
+7 Stripe does not answer, or refuses the key.`
+
+export function addStripeCommands(program: Command): void {
+  program
+    .command('stripe')
+    .description('try the payment provider Stripe')
+    .command('check')
+    .description('check with a test-mode key that Stripe does what Agora relies on')
+    .option('--unattended', 'skip the checks for which somebody must pay')
+    .addHelpText('after', stripeHelp)
+    .action(async (flags) => {
+      const { printCheck } = await import('./stripe/print.ts')
+      process.exitCode = await printCheck(flags)
+    })
 }

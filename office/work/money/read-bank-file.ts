@@ -1,15 +1,15 @@
 /** Reads a file for the bank again, also after a spreadsheet has saved it in its own way. */
 import { Readable } from 'node:stream'
+import sax, { type QualifiedTag } from 'sax'
 import { AppError } from '../../../common/errors.ts'
 import { ignoredColumnsOf } from '../../../common/ignored-columns.ts'
-import { type PayoutKey, parsePayoutId } from '../../../common/ledger/payouts.ts'
+import { parsePayoutId, type PayoutKey } from '../../../common/ledger/payouts.ts'
 import { type Currency, formatMoney } from '../../../common/money.ts'
 import { UnreadableFile } from '../../../seller/import/read/catalogue.ts'
 import { withSheets } from '../../../seller/import/read/formats/open.ts'
 import type { Sheet, SheetRow } from '../../../seller/import/read/formats/sheet.ts'
 import { excerpt, RefusedRow, Report } from '../../../seller/import/read/report.ts'
 import { amountOf, decimalMarkOf } from '../../../seller/import/read/values/numbers.ts'
-import { transfersIn } from './read-sepa.ts'
 
 export type SentPayout = PayoutKey & {
   readonly id: string
@@ -158,4 +158,41 @@ function payoutIn(cells: Line, rules: Parameters<typeof amountOf>[1]): SentPayou
     if (error instanceof RefusedRow) return refuseAmount()
     throw error
   }
+}
+
+/** As the file has them. `line`: where the transfer begins. */
+type TransferTexts = { line: number; id: string; amount: string; currency: string }
+
+/** Undefined if the file is not XML. INVALID_ARGUMENT if it is damaged. */
+function transfersIn(bytes: Uint8Array): TransferTexts[] | undefined {
+  const xml = new TextDecoder().decode(bytes)
+  if (!/^\s*</.test(xml)) return undefined
+  const parser = sax.parser(true, { xmlns: true, position: true })
+  const transfers: TransferTexts[] = []
+  const open: QualifiedTag[] = []
+  let text = ''
+  parser.onerror = () => {
+    const message = `Line ${parser.line + 1} is not well-formed XML. Use the file as you fetched it.`
+    throw new AppError('INVALID_ARGUMENT', { message })
+  }
+  parser.onopentag = (tag: QualifiedTag) => {
+    open.push(tag)
+    text = ''
+    if (tag.local !== 'CdtTrfTxInf') return
+    transfers.push({ line: parser.line + 1, id: '', amount: '', currency: '' })
+  }
+  parser.ontext = (more) => {
+    text += more
+  }
+  parser.onclosetag = () => {
+    const [tag, transfer] = [open.pop(), transfers.at(-1)]
+    if (transfer === undefined) return
+    if (tag?.local === 'EndToEndId') transfer.id = text.trim()
+    if (tag?.local === 'InstdAmt') {
+      transfer.amount = text.trim()
+      transfer.currency = tag.attributes.Ccy?.value ?? ''
+    }
+  }
+  parser.write(xml).close()
+  return transfers
 }

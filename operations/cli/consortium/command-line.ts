@@ -82,7 +82,7 @@ export function addConsortiumCommands(program: Command): void {
     .addHelpText('after', '\nThe same amount in the other direction corrects a mistake.')
     .action((name: string, flags) =>
       runConnected(flags, async (connection) =>
-        (await import('./payment.ts')).payment(connection, name, flags),
+        (await commands()).payment(connection, name, flags),
       ),
     )
   add('evidence <partner> <purchase>', 'show what a partner has signed about a purchase').action(
