@@ -107,7 +107,7 @@ function addHouseOrders(program: Command): void {
 }
 
 export function addSettingsCommands(program: Command): void {
-  addGroup(program, 'settings', () => import('./settings/settings.ts')).description(
+  addGroup(program, 'settings', () => import('./settings.ts')).description(
     "show and change the marketplace's name, logo, colour, categories and legal pages",
   )
 }
@@ -156,7 +156,7 @@ export function addMoneyCommands(program: Command): void {
     )
 }
 
-const clients = () => import('./businesses/clients.ts')
+const clients = () => import('./businesses.ts')
 
 function parseName(text: string): string {
   if (businessPattern.test(text)) return text
@@ -194,7 +194,7 @@ export function addFeedCommand(program: Command): void {
     .option('--cursor <cursor>', 'go on after a cursor that it has printed')
     .addHelpText('after', '\nExit code 5: the cursor is too old. See docs/integrating/feed.md.')
     .action(async (flags) => {
-      const { printFeed } = await import('./feed/print-feed.ts')
+      const { printFeed } = await import('./print-feed.ts')
       const cursor = flags.new ? 'now' : (flags.cursor ?? '')
       process.exitCode = await printFeed(existingCluster(flags.dataDir), cursor)
     })

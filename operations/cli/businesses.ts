@@ -1,13 +1,13 @@
 /** `./agora businesses clients` and `assign`. */
-import { AppError } from '../../../common/errors.ts'
-import { pagesFrom } from '../../../common/pages.ts'
-import { createPortalsGroupClient, type PortalsGroupClient } from '../../../db-products/api.ts'
-import { withAuditLog } from '../../../office/work/audit-log.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
-import { UsageError } from '../../../roles/cli/failures.ts'
-import { printResult } from '../../../roles/cli/output.ts'
-import { newWrite } from '../../cluster/office/calls.ts'
-import type { ClusterConnection } from '../connection.ts'
+import { AppError } from '../../common/errors.ts'
+import { pagesFrom } from '../../common/pages.ts'
+import { createPortalsGroupClient, type PortalsGroupClient } from '../../db-products/api.ts'
+import { withAuditLog } from '../../office/work/audit-log.ts'
+import { createLogger } from '../../platform/observability/log.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { printResult } from '../../roles/cli/output.ts'
+import { newWrite } from '../cluster/office/calls.ts'
+import type { ClusterConnection } from './connection.ts'
 
 type AssignFlags = { readonly all?: boolean; readonly from?: string }
 type Move = { readonly from: string; readonly to: string }

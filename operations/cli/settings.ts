@@ -1,15 +1,15 @@
 /** The commands of `./agora settings`. */
 import type { Command } from 'commander'
-import { stripBase64 } from '../../../common/metadata/strip.ts'
-import { settingLimits } from '../../../common/office/settings.ts'
-import type { Connection } from '../../../office/cli/command.ts'
-import { removeLogo, setLogo } from '../../../office/work/front-page.ts'
-import { getLegalPage, removeLegalPage, setLegalPage } from '../../../office/work/legal-pages.ts'
-import { changeSettings, getSettings } from '../../../office/work/settings.ts'
-import { readBytes } from '../../../platform/text-file.ts'
-import { UsageError } from '../../../roles/cli/failures.ts'
-import { printResult } from '../../../roles/cli/output.ts'
-import { addDeclared, addOfficeCommand, connected } from '../flags.ts'
+import { stripBase64 } from '../../common/metadata/strip.ts'
+import { settingLimits } from '../../common/office/settings.ts'
+import type { Connection } from '../../office/cli/command.ts'
+import { removeLogo, setLogo } from '../../office/work/front-page.ts'
+import { getLegalPage, removeLegalPage, setLegalPage } from '../../office/work/legal-pages.ts'
+import { changeSettings, getSettings } from '../../office/work/settings.ts'
+import { readBytes } from '../../platform/text-file.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { printResult } from '../../roles/cli/output.ts'
+import { addDeclared, addOfficeCommand, connected } from './flags.ts'
 
 export function addCommands(group: Command): void {
   addDeclared(group, getSettings, changeSettings)

@@ -1,14 +1,14 @@
 /** `./agora feed`: prints every change of the marketplace, straight from the replicas. */
-import { AppError, isRetryable } from '../../../common/errors.ts'
-import { createCustomersFeed } from '../../../db-customers/api.ts'
-import { createProductsFeed } from '../../../db-products/api.ts'
-import { changeAsJson, followEverything } from '../../../portals/feed/everything.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
-import { type ExitCode, exitCodes } from '../../../platform/terminal/exit-codes.ts'
-import { outputClosed } from '../../../platform/terminal/output-end.ts'
-import { write } from '../../../platform/terminal/style.ts'
-import { say } from '../../../roles/cli/output.ts'
-import type { Cluster } from '../../cluster/cluster.ts'
+import { AppError, isRetryable } from '../../common/errors.ts'
+import { createCustomersFeed } from '../../db-customers/api.ts'
+import { createProductsFeed } from '../../db-products/api.ts'
+import { changeAsJson, followEverything } from '../../portals/feed/everything.ts'
+import { createLogger } from '../../platform/observability/log.ts'
+import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { outputClosed } from '../../platform/terminal/output-end.ts'
+import { write } from '../../platform/terminal/style.ts'
+import { say } from '../../roles/cli/output.ts'
+import type { Cluster } from '../cluster/cluster.ts'
 
 /** One line of JSON for each change. Runs until its output is closed, or the feed refuses. */
 export async function printFeed({ config }: Cluster, start: string): Promise<ExitCode> {
