@@ -3,20 +3,11 @@
  * operation's fields, validates them, calls the handler, and prints the answer.
  */
 import type { ZodType } from 'zod'
-import type { Currency } from '../../common/money.ts'
 import type { InputDetails } from '../../roles/cli/flags-from-shape.ts'
 import { printResult, type ShownColumn } from '../../roles/cli/output.ts'
-import type { Groups } from '../../roles/server/groups.ts'
 import type { OfficeCall } from '../work/office.ts'
+import type { Connection } from './connection.ts'
 import { type ListFlags, printList, type ReadPage, readList } from './print.ts'
-
-/** What a running command has. It calls the groups itself, without an office's server. */
-export type Connection = Groups &
-  Currency & {
-    readonly json: boolean
-    /** For one view or action of the office. */
-    call(): OfficeCall
-  }
 
 /** An operation, for those who call it in their own process. */
 export type Performer<Input, Fields, Result> = {

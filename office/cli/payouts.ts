@@ -21,7 +21,7 @@ import type {
 } from '../api/money/bodies.ts'
 import { BANK_FILE_MAX_BYTES, warningTexts } from '../api/money/words.ts'
 import { timeColumn, whoText, wordsColumn } from './columns.ts'
-import type { Connection } from './command.ts'
+import type { Connection } from './connection.ts'
 import { sayMissing, section } from './print.ts'
 import { leftOutColumns, moneyText, payeeColumn, payeeText } from './terms.ts'
 

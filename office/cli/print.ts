@@ -6,7 +6,7 @@ import { formatTable } from '../../platform/terminal/table.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { printTable, type ShownColumn, say, withDecimals } from '../../roles/cli/output.ts'
-import type { Connection } from './command.ts'
+import type { Connection } from './connection.ts'
 
 export type ListFlags = { readonly limit: number; readonly cursor?: string }
 

@@ -16,7 +16,8 @@ import type { LeftOutBody } from '../api/money/bodies.ts'
 import { leftOutTexts } from '../api/money/words.ts'
 import type { AccountKey } from '../api/requests.ts'
 import { accountNamed } from '../work/accounts.ts'
-import type { CommandInput, Connection } from './command.ts'
+import type { CommandInput } from './command.ts'
+import type { Connection } from './connection.ts'
 
 /** With `id`, `seller` is a number. A username may be all digits, so that cannot be guessed. */
 type SellerFlags = { readonly seller: string; readonly id?: boolean }

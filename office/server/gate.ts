@@ -4,12 +4,10 @@ import { assert } from '../../common/assert.ts'
 import { unlessOutage, unlessUpgrading } from '../../common/deadline.ts'
 import { requestIdOf } from '../../platform/http/request-id.ts'
 import { bearerToken, tokenHash } from '../../roles/server/sessions.ts'
-import type { OperatorBody } from '../api/marketplace-bodies.ts'
 import type { Office } from '../work/office.ts'
 import { operatorIn } from '../work/operators.ts'
 import { login } from './operators.ts'
-
-export type Session = { readonly operator: OperatorBody; readonly tokenHash: Buffer }
+import type { Session } from './visit.ts'
 
 const TIMEOUT_MS = 6_000
 

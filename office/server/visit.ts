@@ -3,6 +3,7 @@ import type { Request, Response } from 'express'
 import type { Deadline } from '../../common/deadline.ts'
 import type { Partner } from '../../integrations/consortium/config.ts'
 import type { DeepReadonly } from '../../platform/http/operation.ts'
+import type { OperatorBody } from '../api/marketplace-bodies.ts'
 import {
   type Answer,
   type Contract,
@@ -15,7 +16,6 @@ import {
   type Shape,
 } from '../work/define.ts'
 import type { OfficeCall } from '../work/office.ts'
-import type { Session } from './gate.ts'
 import type { PasswordCheck } from './password-check.ts'
 import type { HasRealMoney } from './real-money.ts'
 
@@ -34,6 +34,8 @@ export type ServerParts = OwnPlace & {
   /** The address of the cluster page, as this request can reach it. */
   clusterPage(request: Request): string | undefined
 }
+
+export type Session = { readonly operator: OperatorBody; readonly tokenHash: Buffer }
 
 /** One request of an operator who is logged in. */
 export type Visit = ServerParts & {

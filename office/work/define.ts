@@ -55,6 +55,7 @@ type Input<Params, Query, Body> = Output<Params> &
   (Query extends ZodType ? QueryFields<Query> : unknown) &
   (Body extends ZodType ? JsonFields<Body> : unknown)
 
+// biome-ignore lint/suspicious/noConfusingVoidType: It is what a handler without an answer returns.
 export type Result<A> = A extends ZodType ? z.output<A> : A extends string ? CsvFile : void
 
 type Has<Name extends string, Schema> = Schema extends undefined

@@ -19,7 +19,7 @@ import {
 } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
 import { wordsColumn } from '../cli/columns.ts'
-import type { Connection } from '../cli/command.ts'
+import type { Connection } from '../cli/connection.ts'
 import { noteFlag } from '../cli/terms.ts'
 import { accountNamed, readAccount } from './accounts.ts'
 import { withAuditLog } from './audit-log.ts'

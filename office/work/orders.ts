@@ -16,7 +16,7 @@ import { readReceipt, type ReceiptSources } from '../../roles/server/receipts.ts
 import { given } from '../../roles/server/wire.ts'
 import { type ManagedOrderBody, order } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
-import type { Connection } from '../cli/command.ts'
+import type { Connection } from '../cli/connection.ts'
 import { operationsOf } from './define.ts'
 import { buyerOf, lookUpNames, sellerOf } from './names.ts'
 import { type OfficeCall, pageOf } from './office.ts'

@@ -3,7 +3,7 @@ import type { Command } from 'commander'
 import { AppError } from '../../common/errors.ts'
 import { counted } from '../../common/plural.ts'
 import type { KeptMailBody } from '../../office/api/marketplace-bodies.ts'
-import type { Connection } from '../../office/cli/command.ts'
+import type { Connection } from '../../office/cli/connection.ts'
 import { readList } from '../../office/cli/print.ts'
 import {
   bareId,

@@ -3,7 +3,7 @@ import type { Command } from 'commander'
 import { AppError } from '../../common/errors.ts'
 import { usernameKey } from '../../common/unicode.ts'
 import * as requests from '../../office/api/requests.ts'
-import type { Connection } from '../../office/cli/command.ts'
+import type { Connection } from '../../office/cli/connection.ts'
 import { checked } from '../../office/work/office.ts'
 import {
   createOperator,

@@ -2,7 +2,7 @@
 import type { Command } from 'commander'
 import { stripBase64 } from '../../common/metadata/strip.ts'
 import { settingLimits } from '../../common/office/settings.ts'
-import type { Connection } from '../../office/cli/command.ts'
+import type { Connection } from '../../office/cli/connection.ts'
 import { removeLogo, setLogo } from '../../office/work/front-page.ts'
 import { getLegalPage, removeLegalPage, setLegalPage } from '../../office/work/legal-pages.ts'
 import { changeSettings, getSettings } from '../../office/work/settings.ts'

@@ -9,7 +9,7 @@ import {
   orderColumns,
   purchaseColumns,
 } from '../../office/cli/columns.ts'
-import type { Connection } from '../../office/cli/command.ts'
+import type { Connection } from '../../office/cli/connection.ts'
 import {
   type ListFlags,
   printList,

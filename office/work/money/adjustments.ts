@@ -13,7 +13,7 @@ import * as body from '../../api/money/bodies.ts'
 import type { ManagedBalanceBody } from '../../api/money/bodies.ts'
 import { adjustment, capitals } from '../../api/money/requests.ts'
 import * as requests from '../../api/requests.ts'
-import type { Connection } from '../../cli/command.ts'
+import type { Connection } from '../../cli/connection.ts'
 import {
   amountIn,
   byId,

@@ -26,7 +26,7 @@ import type { ManagedBalanceBody } from '../../api/money/bodies.ts'
 import { balanceKey, sellerId } from '../../api/money/requests.ts'
 import { leftOutTexts } from '../../api/money/words.ts'
 import * as requests from '../../api/requests.ts'
-import type { Connection } from '../../cli/command.ts'
+import type { Connection } from '../../cli/connection.ts'
 import { wordsColumn } from '../../cli/columns.ts'
 import {
   byId,

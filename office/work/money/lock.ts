@@ -12,7 +12,7 @@ import { unkeyedContext } from '../../../roles/server/groups.ts'
 import * as body from '../../api/money/bodies.ts'
 import type { PayoutsEnteredBody } from '../../api/money/bodies.ts'
 import { amount, payoutId, reference } from '../../api/money/requests.ts'
-import type { Connection } from '../../cli/command.ts'
+import type { Connection } from '../../cli/connection.ts'
 import {
   countText,
   loadBankFile,

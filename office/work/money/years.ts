@@ -25,7 +25,7 @@ import {
 } from '../../../seller/server/money/year-figures.ts'
 import { yearlySalesOf } from '../../../seller/server/money/yearly-sales.ts'
 import { balanceKey } from '../../api/money/requests.ts'
-import type { Connection } from '../../cli/command.ts'
+import type { Connection } from '../../cli/connection.ts'
 import { byId, bySeller, fileArgument, type TypedSeller } from '../../cli/terms.ts'
 import { csvFile, type CsvFile, operationsOf } from '../define.ts'
 import { lookUpNames, sellerOf } from '../names.ts'

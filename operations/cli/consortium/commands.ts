@@ -19,7 +19,7 @@ import {
   type Statement,
 } from '../../../integrations/consortium/views.ts'
 import { partnerPayment } from '../../../office/api/money/requests.ts'
-import type { Connection } from '../../../office/cli/command.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 import { amountIn, moneyText } from '../../../office/cli/terms.ts'
 import { bookPartnerPayment, readPaidStatement } from '../../../office/work/money/statements.ts'
 import { checked, commandLineCall, type OfficeCall } from '../../../office/work/office.ts'

@@ -1,7 +1,7 @@
 /** The commands of `./agora items`. */
 import type { Command } from 'commander'
 import { plural } from '../../../common/plural.ts'
-import type { Connection } from '../../../office/cli/command.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 import { dismissReports, hideItem, unhideItem } from '../../../office/work/hiding.ts'
 import { getItem, listItems, listReports } from '../../../office/work/items.ts'
 import { cleanPicturesOfPages } from '../../../office/work/pictures-of-pages.ts'

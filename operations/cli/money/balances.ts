@@ -1,7 +1,7 @@
 /** The commands of `./agora balances`, `commission` and `legal-details`. */
 import type { Command } from 'commander'
 import { counted } from '../../../common/plural.ts'
-import type { Connection } from '../../../office/cli/command.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 import { byId, moneyText, sellerIdOf } from '../../../office/cli/terms.ts'
 import {
   adjustBalance,

@@ -3,7 +3,7 @@ import type { Command } from 'commander'
 import type { Mode } from '../../../common/ledger/modes.ts'
 import { counted } from '../../../common/plural.ts'
 import { wordsColumn } from '../../../office/cli/columns.ts'
-import type { Connection } from '../../../office/cli/command.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 import { section } from '../../../office/cli/print.ts'
 import { moneyText, payeeColumn } from '../../../office/cli/terms.ts'
 import {

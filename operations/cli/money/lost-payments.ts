@@ -5,7 +5,7 @@ import type {
   LostKeepingRequest,
   LostPaymentBody,
 } from '../../../office/api/money/lost-payments.ts'
-import type { Connection } from '../../../office/cli/command.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 import { type ListFlags, readList } from '../../../office/cli/print.ts'
 import { amountIn, moneyText, payeeText, sellerIdOf } from '../../../office/cli/terms.ts'
 import {

@@ -7,7 +7,7 @@ import { counted } from '../../../common/plural.ts'
 import type { RunDetailBody } from '../../../office/api/money/bodies.ts'
 import type { OwnAccount } from '../../../office/api/money/requests.ts'
 import { sepaObstacleTexts } from '../../../office/api/money/words.ts'
-import type { Connection } from '../../../office/cli/command.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 import {
   countText,
   namingFlag,

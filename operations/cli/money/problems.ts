@@ -2,7 +2,7 @@
 import type { Command } from 'commander'
 import type { PaymentProblemBody } from '../../../office/api/money/bodies.ts'
 import { PROBLEM_DAYS, problemTexts } from '../../../office/api/money/words.ts'
-import type { Connection } from '../../../office/cli/command.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 import { moneyText } from '../../../office/cli/terms.ts'
 import {
   awaitPaymentProblems,

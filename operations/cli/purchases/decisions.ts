@@ -2,7 +2,7 @@
 import type { Command } from 'commander'
 import { orderTroubles } from '../../../common/orders/orders.ts'
 import { orderColumns } from '../../../office/cli/columns.ts'
-import type { Connection } from '../../../office/cli/command.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 import { section } from '../../../office/cli/print.ts'
 import {
   decideDispute,

@@ -19,7 +19,7 @@ import { orderIn, readOrderBodies } from '../../../roles/server/order-bodies.ts'
 import { readReceipt } from '../../../roles/server/receipts.ts'
 import type { Shipper } from '../../../seller/cli/orders.ts'
 import { withDeadline } from '../../cluster/office/calls.ts'
-import type { Connection } from '../../../office/cli/command.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 
 const sellerId = HOUSE_SELLER
 

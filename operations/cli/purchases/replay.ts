@@ -1,18 +1,33 @@
 /** `./agora screening test`: what a file of rules would have said about past purchases. */
-import type { Purchase, Screening } from '../../../purchases/ports.ts'
 import { gatherFacts } from '../../../buyer/screening/facts.ts'
 import { type Rules, RulesError } from '../../../buyer/screening/rules.ts'
 import { readRules } from '../../../buyer/screening/screen.ts'
 import type { Currency } from '../../../common/money.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 import { progress } from '../../../platform/terminal/progress.ts'
 import { terminalWidth } from '../../../platform/terminal/style.ts'
 import { formatTable } from '../../../platform/terminal/table.ts'
+import type { Purchase, Screening } from '../../../purchases/ports.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
-import { printResult, withDecimals } from '../../../roles/cli/output.ts'
+import {
+  moneyColumn,
+  printResult,
+  type ShownColumn,
+  shownTime,
+  withDecimals,
+} from '../../../roles/cli/output.ts'
+import { timeOf } from '../../../roles/server/wire.ts'
 import { withDeadline } from '../../cluster/office/calls.ts'
-import type { Connection } from '../../../office/cli/command.ts'
 import { browse } from '../connection.ts'
-import { purchaseColumns } from './reviews.ts'
+
+export const timeText = (unixMs = 0): string => shownTime(timeOf(unixMs))
+
+export const purchaseColumns: readonly ShownColumn<Purchase>[] = [
+  { title: 'purchase', value: ({ id }) => id },
+  { title: 'when', value: ({ transitions }) => timeText(transitions[0]?.atMs), mayDrop: true },
+  { title: 'buyer id', value: ({ buyerId }) => String(buyerId), align: 'right', mayDrop: true },
+  moneyColumn('total', ({ total }) => total),
+]
 
 type Verdict = Screening['verdict']
 type Changed = Purchase & { readonly before: Verdict; readonly now: Verdict; readonly rule: string }

@@ -8,27 +8,19 @@ import { formatMoney } from '../../../common/money.ts'
 import { addressLines } from '../../../common/orders/address.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { HoldBody } from '../../../office/api/bodies.ts'
-import type { Connection } from '../../../office/cli/command.ts'
+import type { Connection } from '../../../office/cli/connection.ts'
 import { finishing } from '../../../office/work/audit-log.ts'
 import { readHold, readOffSale } from '../../../office/work/holds.ts'
 import { decideReview, readPurchase } from '../../../office/work/purchases.ts'
 import { terminalWidth } from '../../../platform/terminal/style.ts'
 import { formatTable } from '../../../platform/terminal/table.ts'
 import type { Purchase } from '../../../purchases/ports.ts'
-import {
-  describeFields,
-  moneyColumn,
-  printResult,
-  say,
-  type ShownColumn,
-  shownTime,
-  withDecimals,
-} from '../../../roles/cli/output.ts'
+import { describeFields, printResult, say, withDecimals } from '../../../roles/cli/output.ts'
 import { wholeNumber } from '../../../roles/cli/program.ts'
-import { timeOf } from '../../../roles/server/wire.ts'
 import { withDeadline } from '../../cluster/office/calls.ts'
 import { browse } from '../connection.ts'
 import { addOfficeCommand, connected, runConnected } from '../flags.ts'
+import { purchaseColumns, replay, timeText } from './replay.ts'
 
 export function addCommands(group: Command): void {
   addOfficeCommand(group, 'list', 'list the purchases under review, newest first')
@@ -67,25 +59,12 @@ export function addCommands(group: Command): void {
       wholeNumber(1),
       10_000,
     )
-    .action((file: string, flags) =>
-      runConnected(flags, async (to) =>
-        (await import('./replay.ts')).replay(to, file, flags.limit),
-      ),
-    )
+    .action((file: string, flags) => runConnected(flags, (to) => replay(to, file, flags.limit)))
 }
 
 /** A buyer server finds a decided review within 2.5 s. */
 const patienceMs = 15_000
 const pollMs = 200
-
-const timeText = (unixMs = 0): string => shownTime(timeOf(unixMs))
-
-export const purchaseColumns: readonly ShownColumn<Purchase>[] = [
-  { title: 'purchase', value: ({ id }) => id },
-  { title: 'when', value: ({ transitions }) => timeText(transitions[0]?.atMs), mayDrop: true },
-  { title: 'buyer id', value: ({ buyerId }) => String(buyerId), align: 'right', mayDrop: true },
-  moneyColumn('total', ({ total }) => total),
-]
 
 function ruleText({ screening }: Purchase): string {
   if (screening === undefined) return 'none has fired'

@@ -19,7 +19,7 @@ import {
   lostRefund,
 } from '../../../api/money/lost-payments.ts'
 import * as requests from '../../../api/requests.ts'
-import type { Connection } from '../../../cli/command.ts'
+import type { Connection } from '../../../cli/connection.ts'
 import { finishing, withAuditLog } from '../../audit-log.ts'
 import { operationsOf } from '../../define.ts'
 import type { OfficeCall } from '../../office.ts'
