@@ -76,7 +76,8 @@ function build(name: string, folder: string): void {
   // With -m, no file seems to be from the future, whatever the date of the commit is.
   shell('git archive "$1" | tar -xm -C "$2" && rm -r "$2/test"', name, folder)
   // Until torture had a folder of its own, the benchmarks imported the tests.
-  if (!existsSync(join(folder, 'torture'))) rmSync(join(folder, 'bench'), { recursive: true })
+  const hasTorture = ['torture', 'lab/torture'].some((path) => existsSync(join(folder, path)))
+  if (!hasTorture) rmSync(join(folder, 'bench'), { recursive: true })
   const bundler = join(folder, 'scripts/bundle.mjs')
   if (existsSync(bundler)) {
     const smaller = readFileSync(bundler, 'utf8')
