@@ -1,11 +1,15 @@
-/** A key file, its BACKUP_KEY, a sealed backup and a piece of version 1 stay valid for ever. */
+/** A key file, its BACKUP_KEY, a sealed backup, a piece and a picture of version 1 stay valid for ever. */
+import { hash } from 'node:crypto'
 import { createReadStream, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { changesIn, unsealPiece } from '../../operations/backup/changes/piece.ts'
+import type { PictureGroup } from '../../operations/backup/pictures/groups.ts'
+import { copiesIn } from '../../operations/backup/pictures/sealed.ts'
 import { unseal } from '../../operations/backup/sealed/archive.ts'
 import { readKeyFile } from '../../operations/backup/sealed/keys.ts'
+import { openFolderStore } from '../../operations/backup/store/folder.ts'
 import { parseMachineKey } from '../../operations/cluster/config/backup-key.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
@@ -52,4 +56,13 @@ it('a piece opens whole', async () => {
     { part: 'customers', position: 41, text: '[41,[]]' },
     { part: 'ledger', position: 7, text: expect.stringMatching(/^\[7,\{"reference":"p1",/) },
   ])
+})
+
+it('the copy of a picture is found by its name, and opens whole', async () => {
+  const key = await readKeyFile(join(folder, 'made-up-key.txt'))
+  const store = openFolderStore(assetPath('test/formats/picture-1'))
+  const getBinding = async () => ({ marketplace: '0123456789ab', former: [] })
+  const copyOf = await copiesIn({ store, key }, [{ getBinding } as unknown as PictureGroup])
+  const bytes = Buffer.from('the picture')
+  expect(await copyOf(hash('sha256', bytes))).toEqual({ bytes })
 })

@@ -32,6 +32,9 @@ export const oldPeople = {
   // These two from version 24 on.
   grocer: 'ivo',
   neighbour: 'jill@example.com',
+  // These two from version 31 on. The customer has no password, and logs in with a code.
+  trader: 'kira',
+  customer: 'lars@example.com',
   password: 'correct horse battery',
 } as const
 export type Role = 'seller' | 'buyer'
@@ -51,8 +54,14 @@ export const oldShopPage = {
 /** From version 24 on, the till has sold this file. */
 export const oldTillOrders = 'order,sku,quantity\nA17,LAMP,1\n'
 
+/** From version 31 on, the trader has imported this file. */
+export const oldStockList = 'name,sku,category,price,quantity\nOlive oil,OIL,8,9.00,10\n'
+
 /** From version 9 on, the CLUSTER_SECRET of this data. Request ids are derived from it. */
 export const oldSecret = 'the secret of the stored test data, known to all'
+
+/** From version 31 on, this key opens what is in the folder `backups`. */
+export const oldKeyFile = assetPath('test/formats/sealed-1/made-up-key.txt')
 
 /** A line of answers.jsonl: a read of the final state, or a write with an idempotency key. */
 export type OldAnswer = {

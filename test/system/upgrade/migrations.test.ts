@@ -137,7 +137,7 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
     // Receipts and credit notes get a new series instead. A shop's revision is no id: only the
     // replicas' own index of names reads it.
     const others =
-      /^(client|stores of|held by|latest run|receipts of|credit notes of|next reminders|reminded|shop revision|suspensions settled|pictures )/
+      /^(client|stores of|held by|latest run|latest payment of|unpaid units of|receipts of|credit notes of|next reminders|reminded|shop revision|suspensions settled|pictures )/
     const ids = Object.keys(before).filter((name) => !others.test(name))
     expect(ids.length).toBeGreaterThan(2)
     for (const name of ids)

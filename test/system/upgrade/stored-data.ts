@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import type { PageBody } from '../../../roles/api/bodies.ts'
+import type { OrderBody } from '../../../roles/api/orders.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { createApiClient } from '../../../roles/api/http-client.ts'
 import {
@@ -23,6 +24,7 @@ import { storedLocalTradeTests } from './older/stored-local-trade.ts'
 import { storedMemberTests } from './older/stored-members.ts'
 import { storedOrderTests } from './older/stored-orders.ts'
 import { storedShopTests } from './older/stored-shops.ts'
+import { storedTraderTests } from './older/stored-trader.ts'
 import { copyInto, startForOldBackup, startWithOldData } from './stored-cluster.ts'
 
 /** Given to the restore, so that the clock of this machine does not matter. */
@@ -39,6 +41,11 @@ const changedByRestore: Record<string, (entry: { version: number }) => object> =
 }
 
 function asRestored(path: string, body: unknown): unknown {
+  if (/^\/v1\/orders\/\d+$/.test(path)) {
+    // A restored pickup may have been collected, so it no longer waits for its buyer.
+    const { pickupWait: _, ...order } = body as OrderBody
+    return order
+  }
   const change = changedByRestore[path]
   if (change === undefined) return body
   const page = body as PageBody<{ version: number }>
@@ -156,8 +163,9 @@ export function storedDataTests(way: 'data' | 'backup', version: number): void {
     // The second time, the till has not heard that its reports have arrived.
     for (let time = 0; time < 2; time += 1) {
       copyInto(folder, oldFile(version, 'till-journal'), 'journal')
-      if (time > 0) {
-        // A journal of that time names no till, so a second copy of it is another till.
+      // A key belongs to one till, and each copy of a journal is another till. Before version 31,
+      // the store knows none yet, so the first copy gets the key.
+      if (time > 0 || version >= 31) {
         expect(till('connect --key-file -', key).stderr).toContain('Another till uses this key')
         key = (await seller.replaceStoreKey(1)).key
       }
@@ -187,6 +195,7 @@ export function storedDataTests(way: 'data' | 'backup', version: number): void {
   describe('with claims', () => storedClaimTests(() => cluster))
   describe('with shops', () => storedShopTests(() => cluster))
   if (version >= 24) describe('with local trade', () => storedLocalTradeTests(() => cluster))
+  if (version >= 31) describe('with a trader', () => storedTraderTests(() => cluster))
   // A backup has no members.
   if (way === 'data') describe('with changed members', () => storedMemberTests(() => cluster))
 }

@@ -1,12 +1,11 @@
-/** A grocer with a local zone and a pickup, and a neighbour who logs in with her email address. */
-import type { CartBody, PurchaseBody } from '../../../../buyer/api.ts'
+/** A grocer with a local zone and a pickup, and a neighbour whose username is an email address. */
+import type { PurchaseBody } from '../../../../buyer/api.ts'
 import { goodCard, usd } from '../../../../operations/demo/people.ts'
 import { seldom, until } from '../../../../platform/until.ts'
 import type { ItemBody } from '../../../../roles/api/bodies.ts'
-import type { OrderBody } from '../../../../roles/api/orders.ts'
 import { inUs, termsOf } from '../../../e2e/checkout/shopping.ts'
 import { type OldAnswer, oldPeople } from '../old-data.ts'
-import { item, type Scene, signUp } from './people.ts'
+import { item, orderOf, type Scene, signUp } from './people.ts'
 
 export async function tradeLocally({ own }: Scene): Promise<OldAnswer[]> {
   const seller = await signUp(own, 'seller', oldPeople.grocer)
@@ -19,15 +18,8 @@ export async function tradeLocally({ own }: Scene): Promise<OldAnswer[]> {
   })
 
   /** Buys two jars, and resolves with the path of their order. */
-  async function order(delivery: object, details: object): Promise<string> {
-    await buyer.send('post', '/v1/cart/items', { itemId, quantity: 2 })
-    const { version } = await buyer.send<CartBody>('put', '/v1/cart/delivery', delivery)
-    const purchase = { card: goodCard, cartVersion: version, ...details }
-    const { id } = await buyer.send<PurchaseBody>('post', '/v1/purchases', purchase)
-    const state = async () => (await buyer.send<PurchaseBody>('get', `/v1/purchases/${id}`)).state
-    await until(async () => (await state()) === 'completed', 'the purchase is completed')
-    return `/v1/orders/${(await buyer.list<OrderBody>('/v1/orders'))[0]?.id}`
-  }
+  const order = (delivery: object, details: object): Promise<string> =>
+    orderOf(buyer, { itemId, quantity: 2 }, delivery, { card: goodCard, ...details })
 
   const shipped = await order({ address: { ...inUs, postalCode: '02108' } }, {})
   await seller.send('post', `${shipped}/shipments`, {})

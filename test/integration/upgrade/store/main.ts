@@ -22,6 +22,7 @@ import { dumpReplica } from './dump.ts'
 import { changeMembers } from './members.ts'
 import { moneySettings } from './orders.ts'
 import type { Scene } from './people.ts'
+import { storeSealed } from './sealed.ts'
 import { type Traded, trade } from './trade.ts'
 
 const sud = { name: 'sud', secret: oldSecret, basePort: firstPort }
@@ -108,6 +109,8 @@ async function storeData(release: Release, commit: string): Promise<void> {
     await own.stop()
     const version = await storeGroups(dataDir, commit)
     storeFiles(dataDir, version, traded)
+    await partner.stop()
+    await storeSealed(release, version)
     console.log(`Stored in ${dirname(oldFile(version, 'backup.gz'))} and in db-*/schemas/.`)
   } finally {
     for (const cluster of clusters) await cluster.remove()

@@ -17,6 +17,7 @@ import { tradeLocally } from './local-trade.ts'
 import { deliverAndPayOut } from './orders.ts'
 import { buy, item, type Person, type Scene, signUp } from './people.ts'
 import { describeShops } from './shops.ts'
+import { sellAsTrader } from './trader.ts'
 
 /** What only the clients have. */
 export type Traded = {
@@ -44,7 +45,7 @@ export async function trade(scene: Scene): Promise<Traded> {
   await lookAround({ ann, bob }, items)
   const answers = [...ann.answers, ...bob.answers]
   // The last of these kills the buyer server.
-  for (const part of [describeShops, tradeLocally, raiseClaims, deliverAndPayOut]) {
+  for (const part of [describeShops, tradeLocally, sellAsTrader, raiseClaims, deliverAndPayOut]) {
     answers.push(...(await part(scene)))
   }
   return { answers, ...store }

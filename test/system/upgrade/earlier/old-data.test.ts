@@ -30,8 +30,8 @@ describe('the data of version 1', () => {
   })
 })
 
-// These are the data versions of 0.2.0, 0.3.0 and 0.4.0.
-for (const version of [9, 14, 20]) {
+// These are the data versions of 0.2.0 to 0.5.0.
+for (const version of [9, 14, 20, 24]) {
   describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way) =>
     storedDataTests(way, version),
   )
