@@ -6,8 +6,6 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import { connectToCustomers } from '../../../operations/cluster/groups/connections.ts'
-import { withParts } from '../../../operations/cluster/groups/parts.ts'
-import { examine } from '../../../roles/parts/parts.ts'
 import { memberId } from '../../../common/member.ts'
 import { eventually } from '../../../platform/until.ts'
 import { type Installation, install, loginSettings } from './installation.ts'
@@ -50,17 +48,6 @@ describe(`a marketplace that runs ${commit}`, needs(history(commit)), () => {
 
   it('then has what is new, and the same rows in all replicas', () =>
     installation.expectThisVersion())
-
-  it('has bound its groups and its ledger to each other', () =>
-    withParts(existingCluster(installation.cluster.directory.path), (parts) =>
-      eventually(async () => {
-        const { bindings, misfits } = await examine(parts, { timeoutMs: 10_000 })
-        const { marketplace, reached = [] } = bindings.get('customers') ?? {}
-        expect(reached.filter(({ progress }) => progress > 0)).toHaveLength(parts.size - 1)
-        expect([...bindings.values()].filter((one) => one.marketplace !== marketplace)).toEqual([])
-        expect(misfits.size).toBe(0)
-      }),
-    ))
 
   describe('its own command lines', () => commandLineTests(() => installation))
 

@@ -10,16 +10,21 @@ import {
   startCluster,
   type TestCluster,
 } from '../../../../lab/torture/cluster/temporary-cluster.ts'
+import { existingCluster } from '../../../../operations/cluster/cluster.ts'
+import { withParts } from '../../../../operations/cluster/groups/parts.ts'
 import { password } from '../../../../operations/demo/people.ts'
 import { packageRoot } from '../../../../platform/assets.ts'
 import { needs } from '../../../../platform/testing/needs.ts'
 import { folderForAll } from '../../../../platform/testing/temporary-folder.ts'
+import { eventually } from '../../../../platform/until.ts'
 import type { ItemBody } from '../../../../roles/api/bodies.ts'
+import { examine } from '../../../../roles/parts/parts.ts'
 import { expectNoDifferences } from '../../../e2e/audit.ts'
 import { kill, memberWithRole, startAgain } from '../../../e2e/outages.ts'
 import { buy, item, type Person, signUp } from '../../../integration/upgrade/store/people.ts'
 import { releases } from '../../../releases.ts'
 import { beginAmounts } from './amounts.ts'
+import { beginCounts } from './counts.ts'
 import { loginSettings } from '../installation.ts'
 import { expectOneEffect, type Keyed, useEveryKey } from '../older/keys.ts'
 import { buildRelease, history, type Release } from '../release.ts'
@@ -44,7 +49,7 @@ const purchasesAt = (cluster: TestCluster, replica: string) =>
     return (await client.query(`SELECT FROM state.${table}`)).rowCount
   })
 
-for (const name of ['0.2.0', '0.3.0', '0.4.0'] as const) {
+for (const name of ['0.2.0', '0.3.0', '0.4.0', '0.5.0'] as const) {
   describe(`a marketplace that runs ${name}`, needs(history(releases[name])), () => {
     const installed = join(folder, name)
     let release: Release
@@ -54,6 +59,7 @@ for (const name of ['0.2.0', '0.3.0', '0.4.0'] as const) {
     let buyer: Person
     let itemId = ''
     let expectAmounts: () => Promise<void>
+    let expectCounts: () => Promise<void>
 
     beforeAll(async () => {
       release = buildRelease(releases[name])
@@ -66,6 +72,7 @@ for (const name of ['0.2.0', '0.3.0', '0.4.0'] as const) {
       buyer = await signUp(cluster, 'buyer', 'dora')
       itemId = (await seller.send<ItemBody>('post', '/v1/items', item('Teapot', 5, 2_000))).id
       if (name === '0.4.0') expectAmounts = await beginAmounts(cluster)
+      if (name === '0.5.0') expectCounts = await beginCounts(cluster)
     })
     afterAll(async () => {
       await cluster?.remove()
@@ -113,6 +120,21 @@ for (const name of ['0.2.0', '0.3.0', '0.4.0'] as const) {
       expect(cluster.agora(['seller', 'items']).stdout).toContain('Desk Lamp')
     })
 
+    it('binds its groups and its ledger to each other', () =>
+      withParts(existingCluster(cluster.directory.path), (parts) =>
+        eventually(async () => {
+          const { bindings, misfits } = await examine(parts, { timeoutMs: 10_000 })
+          const { marketplace, reached = [] } = bindings.get('customers') ?? {}
+          expect(reached.filter(({ progress }) => progress > 0)).toHaveLength(parts.size - 1)
+          expect([...bindings.values()].filter((one) => one.marketplace !== marketplace)).toEqual(
+            [],
+          )
+          expect(misfits.size).toBe(0)
+        }),
+      ))
+
+    if (name === '0.5.0')
+      it('goes on from the counts that imports have noted', () => expectCounts())
     if (name === '0.4.0') it('ends earlier claims under the present rules', () => expectAmounts())
   })
 }

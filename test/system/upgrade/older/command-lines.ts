@@ -71,7 +71,7 @@ export function commandLineTests(setting: () => Setting): void {
     theirs(12)
     await seller.changeUnits((await jug())?.id ?? '', -3)
     await ours(12)
-    expect(await jug()).toMatchObject({ quantity: 9, imported: { quantities: [12] } })
+    expect(await jug()).toMatchObject({ quantity: 9, imported: { quantities: [10, 12] } })
   })
 
   it('buy an item that was renamed in the cart only after the buyer has accepted it', async () => {
@@ -126,5 +126,10 @@ export function commandLineTests(setting: () => Setting): void {
     expect(till('stock').stdout).toContain('Dimmable lamp')
     const [stock] = (await seller.listStock({ item: itemId })).items
     expect(stock?.shelves).toMatchObject([{ own: 1, sold: 3 }])
+
+    // The till is upgraded while it is offline, and goes on with its journal and its key.
+    for (const words of ['offline', `sell ${itemId}`]) expect(till(words).status).toBe(0)
+    const ours = ['till', String(id), '--dir', pathOf(`till-${id}`), 'online']
+    expect(setting().cluster.agora(ours).stdout).toContain('Reported 1 sale.')
   })
 }

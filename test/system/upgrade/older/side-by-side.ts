@@ -1,4 +1,4 @@
-/** Claims, drafts and shop pages that old and new servers work on in turn. */
+/** Claims, imports, drafts and shop pages that old and new servers work on in turn. */
 import { expect, onTestFinished } from 'vitest'
 import { createBuyerClient } from '../../../../buyer/api.ts'
 import { goodCard, lamp, usd } from '../../../../operations/demo/people.ts'
@@ -73,27 +73,28 @@ export async function beginClaim(cluster: TestCluster): Promise<Trial> {
 
 export async function beginImport(cluster: TestCluster): Promise<Trial> {
   const seller = await newSeller(cluster.report)
-  const draft = { ...lamp, sku: 'L', quantity: 7, isDraft: true }
-  await seller.createItem({ ...draft, countId: '0010 v3>5 price?' })
-  const importAt = async (server: SellerClient): Promise<void> => {
-    const planned = await plan('sku,quantity\nL,4', await listOwnItems(server))
+  const { item } = await seller.createItem({ ...lamp, sku: 'L' })
+  /** Imports a count, and resolves with the units that are then for sale. */
+  const importAt = async (server: SellerClient, count: number): Promise<number> => {
+    const planned = await plan(`sku,quantity\nL,${count}`, await listOwnItems(server))
     await new ImportRun(planned.file, planned).send(server)
+    return (await server.getItem(item.id)).item.quantity
   }
+  expect(await importAt(seller, 10)).toBe(10)
+  await seller.changeUnits(item.id, -3)
+
   return {
     async expectSideBySide(): Promise<void> {
-      for (const url of cluster.report.sellers) {
-        const server = createSellerClient({ servers: [url], token: seller.token, attemptsMax: 1 })
-        onTestFinished(() => server.close())
-        await eventually(() =>
-          expect(importAt(server)).rejects.toMatchObject({ awaitsUpgrade: true }),
-        )
-      }
+      const { newer, older } = atEachServer(cluster, seller)
+      // A repeated file brings no unit back, whichever version has taken it first.
+      expect(await importAt(newer, 10)).toBe(7)
+      expect(await importAt(newer, 12)).toBe(12)
+      await older.changeUnits(item.id, -3)
+      expect(await importAt(older, 12)).toBe(9)
     },
+
     async expectAfterwards(): Promise<void> {
-      const imported = { quantities: [5, 10], exportVersion: 3, needed: 2, doubts: ['price'] }
-      expect(await listOwnItems(seller)).toMatchObject([{ quantity: 7, imported }])
-      await importAt(seller)
-      expect(await listOwnItems(seller)).toMatchObject([{ quantity: 4, doubts: ['price'] }])
+      expect([await importAt(seller, 12), await importAt(seller, 4)]).toEqual([9, 4])
     },
   }
 }
