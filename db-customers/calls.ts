@@ -84,12 +84,6 @@ export const customersCalls = {
   ...standingCalls,
   ...actionCalls,
   ...bindingCalls,
-
-  // Second names, which only servers of 0.5.0 call. They go once 0.5.0 is no longer the latest
-  // release. Add none: a new field belongs in `since` of api.ts.
-  openPurchaseWithNotes: openCalls.openPurchase,
-  openHostedPurchaseWithNotes: openCalls.openHostedPurchase,
-  openDecidedRefund: refundCalls.openRefund,
 }
 
 /** What stands in the log, as JSON. */

@@ -133,23 +133,6 @@ export const productsCalls = {
   ...managedOrderQueries,
   ...orderSearchQueries,
   ...bindingCalls,
-
-  // Second names, which only servers of 0.5.0 call. They go once 0.5.0 is no longer the latest
-  // release. Add none: a new field belongs in `since` of api.ts.
-  createDetailedItem: creationCalls.createItem,
-  createDetailedItems: creationCalls.createItems,
-  createDraft: creationCalls.createItem,
-  createDrafts: creationCalls.createItems,
-  editDraft: editCalls.editItem,
-  editDrafts: editCalls.editItems,
-  editItemsIf: editCalls.editItems,
-  reserveForDelivery: reservationCalls.reserve,
-  setLocalTerms: shippingCalls.setShipping,
-  listSellerOrders: orderQueries.searchSellerOrders,
-  writeOffOrder: cancelCalls.cancelOrder,
-  refundLines: refundingCalls.refundOrder,
-  recordRepayment: failureCalls.repeatRefunds,
-  refundTradedUnits: tradedRefundCalls.refundTradedSale,
 } satisfies Routes
 
 /** portals/partners.proto. Its callers have a client for each group. */

@@ -1,6 +1,6 @@
 /**
- * Creates the account of a buyer with an address that is not proven. Only servers of 0.5.0 ask for
- * that, and its log entries need it.
+ * Creates the account of a buyer with an address that is not proven, as servers of 0.5.0 did. Its log
+ * entries need the command. No server may give it any more.
  */
 import { z } from 'zod'
 import { type Outcome, succeed } from '../../common/errors.ts'
@@ -27,7 +27,7 @@ const newBuyer = z.object({
 
 export const signUpCalls = {
   signUp: command('signUp', {
-    callers: ['buyers'],
+    callers: [],
     refusals: ['RATE_LIMITED', 'USERNAME_TAKEN'],
     shape: newBuyer,
     apply: signUp,

@@ -254,7 +254,6 @@ function cartReply(cart: CartOutcome, replayed = false): CartReply__Output {
       itemIds: [...one.itemIds],
     })),
     delivery: deliveryMessage(cart.delivery),
-    canMerge: true,
     replayed,
     // A change of the cart has recorded the activity itself.
     needsTouch: false,

@@ -25,7 +25,7 @@ import type { Query } from './index/search-index.ts'
 import type { Filters } from './index/segment.ts'
 import { spellerFor, termsAskedFor } from './terms.ts'
 import type { Offered, Variants } from './variants.ts'
-import { byNamesBit, type TermCounts, weighingFromText, weighingText } from './weighing.ts'
+import { type TermCounts, weighingFromText, weighingText } from './weighing.ts'
 
 const priceLimit = integer(0, AMOUNT_MAX).optional()
 
@@ -171,7 +171,7 @@ async function searchItems(
       : [],
     nextCursor: last === undefined ? '' : cursorAfter(last),
     isPartial,
-    counts: phrase && withRanks ? { ...counts, known: counts.known | byNamesBit } : counts,
+    counts,
   }
 }
 

@@ -2,7 +2,7 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { cursorRefusal, decodeCursors, encodeCursors } from '../cursor.ts'
 import type { SearchReply__Output, SearchRequest } from '../gen/index.ts'
-import { byNamesBit, weigh, type Weighing, weighingFromText, weighingText } from './weighing.ts'
+import { weigh, type Weighing, weighingFromText, weighingText } from './weighing.ts'
 import { orNothing, thoseThatAnswer } from '../ask-groups.ts'
 import type { ProductGroup } from '../route.ts'
 
@@ -56,9 +56,7 @@ async function searchAll(
   deadline: Deadline,
 ): Promise<Weighed> {
   const ask: Ask = ({ group, cursor }, weighing, options) => {
-    const shared = weighing
-      ? { speltRight: weighing.known, weighing: weighingText(weighing) }
-      : { speltRight: byNamesBit }
+    const shared = weighing && { speltRight: weighing.known, weighing: weighingText(weighing) }
     return group.search({ ...request, cursor: cursor ?? '', withRanks: true, ...shared }, options)
   }
   if (!request.cursor) {

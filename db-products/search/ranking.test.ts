@@ -1,5 +1,5 @@
 /** What the wording of names does to the order, also over several groups. */
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { pick, seededRandom } from '../../common/random.ts'
 import { groupWith, merged, namesOf, plain } from './groups.fixture.ts'
 import { segmentItems } from './index/postings.ts'
@@ -103,16 +103,5 @@ describe('pages show each item once, in one order [H3, Q7]', () => {
     const group = groupWith(...byWording)
     const swapped = () => ({ keywords: ['lamp', 'red'] })
     expect(await namesOf(group, { keywords }, swapped)).toEqual(await namesOf(group, { keywords }))
-  })
-
-  it('beside servers and replicas of 0.5.0, which need a bit that says so', async () => {
-    const group = groupWith(...byWording)
-    const search = vi.fn(group.search)
-    await namesOf(merged({ search }), { keywords })
-    const told = search.mock.calls.map(([{ speltRight = 0 }]) => speltRight)
-    const { knownTerms } = await group.search({ keywords, withRanks: true })
-    expect(new Set([...told, knownTerms].map((bits) => bits & (1 << 24)))).toEqual(
-      new Set([1 << 24]),
-    )
   })
 })

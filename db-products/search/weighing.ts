@@ -33,12 +33,6 @@ export function bitsOfTerm(term: number, terms: number): { found: number; near: 
   return { found: 1 << term, near: terms + term < knownBitsMax ? 1 << (terms + term) : 0 }
 }
 
-/**
- * The next bit of `known`. Nothing reads it here, but servers and replicas of 0.5.0 rank by names.ts
- * only if they are sent it. It goes once 0.5.0 is no longer the latest release.
- */
-export const byNamesBit = 1 << knownBitsMax
-
 /** For the items of all these groups together. */
 export function weigh(groups: readonly TermCounts[]): Weighing {
   const known = groups.reduce((bits, group) => bits | group.known, 0)

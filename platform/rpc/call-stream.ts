@@ -119,7 +119,6 @@ export class CallStream {
           traceparent,
           request: encoded,
           expects,
-          readsMore: true,
           maxAgeMs: older?.maxAgeMs ?? 0,
           cut: latestCut(),
         },

@@ -53,7 +53,7 @@ export function serveCalls(
     streams.add(open)
     stream.once('close', () => streams.delete(open))
   }
-  const implementation: CallsHandlers = { Open: serve, OpenPinned: serve }
+  const implementation: CallsHandlers = { Open: serve }
   return {
     definition: callsDefinition(),
     implementation,
@@ -204,7 +204,6 @@ class OpenStream {
     if (this.#isClosed) return
     const leader = this.#served.leader()
     if (leader !== undefined) answer.leader = leader
-    answer.readsMore = true
     if (latestCut() > 0) answer.cut = latestCut()
     // Reads no further calls until the caller has read its answers.
     if (!this.#stream.write(answer, onWritten)) this.#stream.pause()

@@ -76,8 +76,7 @@ export class PartsWatch implements PartsGate {
     const misfit = this.#misfits.get(part)
     // An older customers group would give out an id again, and only another part can tell.
     const lacksWitness =
-      (rpc === 'CreateAccount' || rpc === 'SignUp') &&
-      ![...this.#known.keys()].some((one) => one.startsWith('products'))
+      rpc === 'CreateAccount' && ![...this.#known.keys()].some((one) => one.startsWith('products'))
     const expected = lacksWitness ? undefined : this.#expected.get(part)
     this.#lookAfter(misfit || expected === undefined ? LOOK_AGAIN_MS : LOOK_EVERY_MS)
     if (misfit !== undefined) throw refusal(misfit)

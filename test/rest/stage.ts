@@ -215,7 +215,6 @@ function replyTo(
     saved: false,
     lockedByPurchase: '',
     otherPurchases: [],
-    canMerge: true,
     delivery: null,
     addresses: [],
     openPurchaseId: '',

@@ -18,7 +18,6 @@ describe('the cart', () => {
     saved: false,
     lockedByPurchase: '',
     otherPurchases: [],
-    canMerge: true,
     delivery: null,
     replayed: false,
     needsTouch: false,

@@ -17,7 +17,7 @@ const ofOperator = {
     getOverview findAccounts getManagedAccount setStanding noteStandingTold beginAction endAction
     listActions resendMail recoverAccount addOperatorTotp useOperatorCode removeOperatorTotp
     requireSetup changeFrontPage listLookAlikes recordLostPayment advanceLostPayment
-    listLostPayments countLostPayments searchAccounts`.split(/\s+/),
+    listLostPayments countLostPayments searchAccounts signUp`.split(/\s+/),
   products: `setItemHidden setSellerStanding getManagedItem listManagedItems getManagedOrder
     listManagedOrders bookSale listBalances getLedgerSums setCommission adjustBalance advanceRun
     creditLostPayment countLostUnits recordSellerPayment sumYear

@@ -155,9 +155,7 @@ it('a used customers group works alone, but gives out no id until another part h
   market.disks.clear()
   market.disks.set('customers', customers)
   expect(await market.call('customers', { rpc: 'CreateSession' })).toBe('served')
-  for (const rpc of ['CreateAccount', 'SignUp']) {
-    expect(await market.call('customers', { rpc })).toMatch(/is down/)
-  }
+  expect(await market.call('customers', { rpc: 'CreateAccount' })).toMatch(/is down/)
 })
 
 it('a used ledger keeps empty groups from opening', async () => {

@@ -17,8 +17,8 @@ export function methodPaths(group: 'customers' | 'products'): string[] {
   )
   const streams = group === 'products' ? ['/agora.raft.v1.Peers/Stream'] : []
   const reflection = '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo'
-  const { Open, OpenPinned } = callsDefinition()
-  return [...new Set([...paths, ...streams, Open.path, OpenPinned.path, reflection])]
+  const { Open } = callsDefinition()
+  return [...new Set([...paths, ...streams, Open.path, reflection])]
 }
 
 function hasPath(value: unknown): value is { readonly path: string } {

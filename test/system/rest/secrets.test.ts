@@ -223,7 +223,7 @@ describe('a call to a replica', withOpenssl, () => {
       expect(await servicesFor(group)).toEqual(ofMembers)
       const ofRefusals = (await allowedTo(group)).filter((path) => path.includes('.Refusals/'))
       expect(ofRefusals).toEqual([expect.stringMatching(/ExchangeBlocks$/)])
-      const streams = ['Calls/Open', 'Calls/OpenPinned']
+      const streams = ['Calls/Open']
       const methodsFor = async (role: 'monitoring' | 'payment') =>
         (await allowedTo(role)).map((path) => path.split('.').at(-1))
       const getStatus = `${service}/GetStatus`
