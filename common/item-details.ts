@@ -25,8 +25,6 @@ export type DetailRule = {
   readonly isInherited?: true
   /** Only some texts are values. `read` gives the one spelling that is stored, or undefined. */
   readonly form?: { readonly read: (text: string) => string | undefined; readonly problem: string }
-  /** The data version that has brought it, if the latest release lacks it. */
-  readonly since?: number
   /** What imported files call its column, besides its own name. */
   readonly columns: readonly string[]
 }
@@ -70,7 +68,6 @@ const rules = {
     example: '500 g',
     lengthMax: 24,
     form: { read: readContent, problem: contentProblem },
-    since: 29,
     columns: ['net content', 'net quantity', 'unit pricing measure'],
   },
   manufacturer: {
@@ -80,7 +77,6 @@ const rules = {
     lengthMax: 500,
     isLong: true,
     isShared: true,
-    since: 29,
     columns: ['manufacturer name'],
   },
   warnings: {
@@ -89,7 +85,6 @@ const rules = {
     lengthMax: 2_000,
     isLong: true,
     isShared: true,
-    since: 29,
     columns: ['safety warnings', 'safety information'],
   },
   exemption: {
@@ -98,7 +93,6 @@ const rules = {
     lengthMax: 20,
     isShared: true,
     form: { read: exemptionIn, problem: `must be one of ${exemptionNames}` },
-    since: 29,
     columns: ['withdrawal exemption'],
   },
 } as const satisfies Record<string, DetailRule>
@@ -134,16 +128,6 @@ export function detailsIn(
     if (value !== undefined && isWanted(detailRules[name])) found[name] = value
   }
   return found
-}
-
-/** The data version that a request with these items or edits needs. 0: any. */
-export function versionOfDetails(
-  entries: readonly ({ readonly details?: Details | undefined } | null | undefined)[] = [],
-): number {
-  const given = detailNames.filter((name) =>
-    entries.some((one) => one?.details?.[name] !== undefined),
-  )
-  return Math.max(0, ...given.map((name) => detailRules[name].since ?? 0))
 }
 
 /** `details` after an edit. */

@@ -31,13 +31,8 @@ export function createCustomersClient(options: GroupClientOptions): CustomersCli
   return createGroupClient(customersDefinition(), { ...options, group: 'customers' })
 }
 
-/** Which requests wait for the group's upgrade. */
-const since: Since<CustomersDefinition> = {
-  ResetPassword: ({ cardLast4 }) => (cardLast4 ? 30 : 0),
-  ResendMail: ({ cause }) => (cause?.amount === undefined ? 0 : 31),
-  CheckPicturePage: () => 31,
-  SetStanding: ({ decision }) => (decision === 'refuse' ? 31 : 0),
-}
+/** Which requests wait for the group's upgrade, because the latest release lacks one of their fields. */
+const since: Since<CustomersDefinition> = {}
 
 export function customersDefinition(): CustomersDefinition {
   return withSince(

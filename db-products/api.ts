@@ -2,8 +2,6 @@
  * The products groups as other processes call them: one method for each rpc of products.proto. Any
  * replica answers; errors are AppErrors.
  */
-import { versionOfDetails } from '../common/item-details.ts'
-import { isForeignRefund } from '../common/orders/refunds.ts'
 import { productGroupName } from '../common/product-groups.ts'
 import { loadService } from '../platform/rpc/proto.ts'
 import { type Since, withSince } from '../platform/rpc/since.ts'
@@ -14,7 +12,7 @@ import {
   type GroupClientOptions,
 } from '../replication/replica/group-client.ts'
 import { booksOver, consortiumDefinition } from './groups/books.ts'
-import type { Edit, NewItem, ProductsDefinition } from './gen/index.ts'
+import type { ProductsDefinition } from './gen/index.ts'
 import { mergedFeed } from './groups/feed.ts'
 import { findingHomes, type HomeOf } from './groups/homes.ts'
 import type { ProductGroup } from './route.ts'
@@ -66,40 +64,8 @@ export function createProductsClient(options: GroupClientOptions): ProductsClien
   return createGroupClient(productsDefinition(), { ...options, group: 'products' })
 }
 
-const versionOfItems = (items: readonly NewItem[] = []): number =>
-  Math.max(versionOfDetails(items), items.some(({ imported }) => imported) ? 31 : 0)
-
-const versionOfEdits = (edits: readonly Edit[] = []): number =>
-  Math.max(
-    versionOfDetails(edits),
-    edits.some(({ count }) => count?.imported || count?.ifId) ? 31 : 0,
-  )
-
-/** Which requests wait for the group's upgrade. */
-const since: Since<ProductsDefinition> = {
-  CreateItem: (item) => versionOfItems([item]),
-  CreateItems: ({ items }) => versionOfItems(items),
-  EditItem: ({ edit }) => versionOfEdits(edit ? [edit] : []),
-  EditItems: ({ edits }) => versionOfEdits(edits),
-  SetLegalDetails: ({ legal }) => (legal?.isTrader === undefined ? 0 : 29),
-  ListUnsortedMoney: () => 25,
-  NoteFetch: ({ files }) => (files?.length ? 31 : 0),
-  GetSetAside: () => 25,
-  CheckPicturePage: () => 31,
-  Reserve: ({ delivery }) => (delivery?.atPickup ? 29 : 0),
-  SetBankAccount: ({ sellerId }) => (sellerId ? 0 : 29),
-  BookSale: ({ delivery }) => (delivery?.atPickup ? 29 : 0),
-  SetShipping: ({ pickup }) => (pickup?.some((place) => place.takesPayment) ? 29 : 0),
-  ItemizeYear: () => 29,
-  SumYear: () => 29,
-  ListMissingFees: () => 29,
-  EndOrder: ({ restock }) => (restock === false ? 31 : 0),
-  GetItems: ({ writesOffInStores }) => (writesOffInStores ? 31 : 0),
-  RefundSales: ({ writesOffInStores }) => (writesOffInStores ? 31 : 0),
-  RefundTradedSale: ({ writesOffInStores }) => (writesOffInStores ? 31 : 0),
-  DecideDispute: ({ borneBy }) => (borneBy === 'other-order' ? 29 : 0),
-  NoteDispute: ({ disputeId = '' }) => (isForeignRefund(disputeId) ? 29 : 0),
-}
+/** Which requests wait for the group's upgrade, because the latest release lacks one of their fields. */
+const since: Since<ProductsDefinition> = {}
 
 export function productsDefinition(): ProductsDefinition {
   return withSince(
@@ -147,24 +113,8 @@ export function createPortalsGroupClient(options: GroupClientOptions): PortalsGr
   return createGroupClient(portalsGroupDefinition(), { ...options, group: 'products' })
 }
 
-/** Reads need not wait, because all rows are shared until the upgrade. */
-const ofBusiness = (request?: { readonly business?: string } | null): number =>
-  request?.business ? 30 : 0
-
-const portalsSince: Since<PartnersDefinition> = {
-  PutClient: ofBusiness,
-  DeleteClient: ofBusiness,
-  PutOrder: ofBusiness,
-  PutOrderInSteps: ({ order }) => ofBusiness(order),
-  DeleteOrder: ofBusiness,
-  ListClientIds: () => 30,
-}
-
 export function portalsGroupDefinition(): PartnersDefinition {
-  return withSince(
-    loadService<PartnersDefinition>(portalsGroupProto, 'agora.products.v1.Partners'),
-    portalsSince,
-  )
+  return loadService<PartnersDefinition>(portalsGroupProto, 'agora.products.v1.Partners')
 }
 
 /** One for each group. */

@@ -73,13 +73,14 @@ function offeredIn({ itemId, item, offer }: OfferChange): OfferedItem | undefine
   return { ...terms, category, details: {}, pictures: picture === undefined ? [] : [picture] }
 }
 
-/** The replicas of 0.5.0 drop the details that they do not know, so all must until the upgrade. */
+/** In a log entry from before 0.6.0, a copy gets only the details that 0.5.0 knew. */
 async function asGroupKnows(
   offered: OfferedItem | undefined,
   tables: TableSession,
 ): Promise<OfferedItem | undefined> {
   if (offered === undefined || (await isGroupAt('0.6.0', tables))) return offered
-  return { ...offered, details: detailsIn(offered.details, ({ since = 0 }) => since < 29) }
+  const { description, barcode, taxRate } = offered.details ?? {}
+  return { ...offered, details: detailsIn({ description, barcode, taxRate }) }
 }
 
 const nameOf = ({ name, listing }: OfferedItem): string => variantName(name, listing?.options ?? [])

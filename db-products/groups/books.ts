@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto'
 import type { Deadline } from '../../common/deadline.ts'
 import { assert } from '../../common/assert.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
-import { type Since, withSince } from '../../platform/rpc/since.ts'
 import type { ValueOf } from '../../replication/replica/declarations.ts'
 import type { GroupClient } from '../../replication/replica/group-client.ts'
 import type { consortiumCalls } from '../calls.ts'
@@ -13,16 +12,8 @@ import type { Roster, rosterCalls } from '../consortium/roster.ts'
 
 export const consortiumProto = 'db-products/consortium/consortium.proto'
 
-/** Which requests wait for the group's upgrade. */
-const since: Since<ConsortiumDefinition> = {
-  PutPartner: ({ partner }) => (partner?.debtMax === undefined ? 0 : 29),
-}
-
 export function consortiumDefinition(): ConsortiumDefinition {
-  return withSince(
-    loadService<ConsortiumDefinition>(consortiumProto, 'agora.products.v1.Consortium'),
-    since,
-  )
+  return loadService<ConsortiumDefinition>(consortiumProto, 'agora.products.v1.Consortium')
 }
 
 type Calls = typeof consortiumCalls

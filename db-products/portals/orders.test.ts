@@ -3,9 +3,7 @@
  */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { pathFor } from '../../platform/rpc/since.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
-import { portalsGroupDefinition } from '../api.ts'
 import { apply, parse } from '../calls.fixture.ts'
 import type { ProductsCommand } from '../calls.ts'
 import { items } from '../items/tables.ts'
@@ -97,16 +95,7 @@ test.each([
   expect(putFields.safeParse({ id: 'c', isNew: true, fields }).success).toBe(false)
 })
 
-test('only the writes of a named key wait for the upgrade', () => {
-  const { PutClient, DeleteClient, PutOrder, DeleteOrder, PutOrderInSteps } =
-    portalsGroupDefinition()
-  const versionsFor = (business: string) =>
-    [
-      ...[PutClient, DeleteClient, PutOrder, DeleteOrder].map((one) => pathFor(one, { business })),
-      pathFor(PutOrderInSteps, { order: { business } }),
-    ].map((path) => path.split('@')[1])
-  expect(versionsFor('acme')).toEqual(Array(5).fill('30'))
-  expect(versionsFor('')).toEqual(Array(5).fill(undefined))
+test('the command of a key without a name has no business', () => {
   const logged = JSON.stringify(parse(clientCalls.deleteClient, { id: 'c', business: '' }))
   expect(logged).toBe('{"type":"deleteClient","id":"c"}')
 })

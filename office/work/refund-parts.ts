@@ -5,12 +5,7 @@ import { AppError } from '../../common/errors.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
-import {
-  awaitWriteOffs,
-  findRefund,
-  refundAtOrder,
-  writesOffInStores,
-} from '../../roles/server/refunds.ts'
+import { findRefund, refundAtOrder } from '../../roles/server/refunds.ts'
 import { given, refundBody } from '../../roles/server/wire.ts'
 import type * as requests from '../api/requests.ts'
 import { type Begun, finishing } from './audit-log.ts'
@@ -65,8 +60,6 @@ export async function refundInParts(refunding: Refunding): Promise<RefundBody> {
   const orders = all
     .toReversed()
     .filter((order) => !order.isUntracked && !isEmpty(partOf(named, [order])))
-  const withoutOrder = { ...partOf(named, orders, false), restock: wanted.restock }
-  await awaitWriteOffs(call.office, withoutOrder, call.withDeadline().deadline)
   if (orders.length === 0) return await refundWithoutOrder(refunding, wanted)
   const isOnePart = orders.length === 1 && isEmpty(partOf(named, orders, false))
   if (orders.length > 1) await refuseIfLacking(refunding, orders.slice(1))
@@ -138,7 +131,6 @@ async function refundPart(
       orderId: order.id,
       refundId,
       ...units,
-      writesOffInStores: writesOffInStores(order, units),
       contextFor: (step) => context(`${step} ${order.id}`),
     },
     deadline,

@@ -3,8 +3,8 @@
  *
  * A replica drops the fields that it does not know, and ignores unknown metadata. The one thing that
  * every release refuses is an unknown method. So the caller puts the version into the method's path,
- * as in `/agora.products.v1.Products/CreateItem@25`. A replica of 0.5.0 does not serve that path, and
- * later ones serve it once their group has that version. Other requests keep the plain path.
+ * as in `/agora.products.v1.Products/CreateItem@25`. A replica serves that path once its group has
+ * that version, whatever its own program would ask for. Other requests keep the plain path.
  */
 import type { ServiceDefinition } from '@grpc/grpc-js'
 import type { MethodName, RequestOf } from './proto.ts'
@@ -14,8 +14,9 @@ type VersionOf<Request> = (request: Request) => number
 
 /**
  * Has an entry for each rpc whose requests may have something that the latest release lacks:
- * `{ CreateItem: ({ isGift }) => (isGift ? 25 : 0) }`. The caller runs it on the request that it
- * sends. The replica runs it again on the decoded one, whose missing fields have their defaults.
+ * `{ CreateItem: ({ isGift }) => (isGift ? versionOf['0.7.0'] : 0) }`. The caller runs it on the
+ * request that it sends. The replica runs it again on the decoded one, whose missing fields have
+ * their defaults.
  */
 export type Since<Definition> = {
   readonly [Name in MethodName<Definition>]?: VersionOf<RequestOf<Definition[Name]>>

@@ -33,15 +33,17 @@ const patient = (): Deadline => ({ atUnixMs: Date.now() + 30_000 })
 const hurried = () => ({ deadline: unlessUpgrading(patient()) })
 
 /**
- * Without `version` it behaves like a replica of 0.5.0: it serves only plain paths, and drops `number`.
+ * Without `version` it behaves like an older program: it serves only plain paths, and drops `number`.
  * `ran` has the fields of each query that it has answered and each command that it has ordered.
  */
 async function startReplica({
   version,
   rpcs = ['Say', 'Stop'],
+  known = version === undefined ? echoDefinition : newer,
 }: {
   version?: number
   rpcs?: string[]
+  known?: ServiceDefinition
 } = {}) {
   const state = { version: version ?? 24, asked: 0, ran: [] as object[] }
   const groupVersion = (): number => {
@@ -75,7 +77,6 @@ async function startReplica({
     groupTimeMs: () => 1,
     groupVersion,
   }
-  const known: ServiceDefinition = version === undefined ? echoDefinition : newer
   const service = serviceOf(
     Object.fromEntries(Object.entries(known).filter(([name]) => rpcs.includes(name))),
     Object.fromEntries(rpcs.map((name) => [name.toLowerCase(), calls[name]])) as never,
@@ -136,6 +137,12 @@ describe.each(['say', 'stop'] as const)('a request to %s', (rpc) => {
     ]
     await connect(behind, later).client[rpc](withNew, hurried())
     expect([behind.ran, later.ran]).toMatchObject([[], [{ number: 7 }]])
+  })
+
+  it('runs at a later release, which no longer lists the field in `since`', async () => {
+    const later = await startReplica({ version: 31, known: echoDefinition })
+    await connect(later).client[rpc](withNew, hurried())
+    expect(later.ran).toMatchObject([{ number: 7 }])
   })
 
   it('is refused before the upgrade if a generated client sends it, too', async () => {

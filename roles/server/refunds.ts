@@ -12,14 +12,10 @@ import type {
 } from '../../db-customers/api.ts'
 import type {
   DueRefund__Output,
-  Order__Output,
   RefundOrderRequest,
   RefundSalesRequest,
 } from '../../db-products/api.ts'
-import { countOf, takesOpenUnits } from '../api/order-progress.ts'
-import type { OrderUnits } from '../api/orders.ts'
 import type { Customers, Groups, WriteContext } from './groups.ts'
-import { orderBody } from './order-bodies.ts'
 
 export async function findRefund(
   customers: Pick<Customers, 'getRefund'>,
@@ -56,35 +52,6 @@ export function openDueRefund(
   const lists = { lines: [...lines], postageOf: [...postageOf] }
   const request = { context, refundId, purchaseId, reason, restock, sellerId, decision, ...lists }
   return customers.openRefund({ ...request, isExact: due.isExact ?? false }, { deadline })
-}
-
-/**
- * Whether this refund takes units out of the stock that a running replica of 0.5.0 would put back on
- * sale: they are for a store to deliver, and `from` does not name them. Without `lines`, it takes all.
- */
-export function writesOffInStores(
-  found: Order__Output,
-  wanted: { readonly lines?: OrderUnits; readonly from?: string; readonly restock: boolean },
-): boolean {
-  if (wanted.restock || wanted.from || found.parts.length === 0) return false
-  const order = orderBody(found, undefined)
-  const inStores = order.parts.flatMap(({ lines }) => lines)
-  const units = (wanted.lines ?? order.lines).filter(({ itemId }) => countOf(itemId, inStores) > 0)
-  return takesOpenUnits(order, units)
-}
-
-/**
- * Before a refund that no order decides. Nothing shows whether its units are in stores, and its count
- * cannot wait, because the buyer has her money by then. So this waits for the items' groups instead.
- */
-export async function awaitWriteOffs(
-  { products }: Pick<Groups, 'products'>,
-  { lines, restock }: { readonly lines: OrderUnits; readonly restock: boolean },
-  deadline: Deadline,
-): Promise<void> {
-  const ids = lines.filter(({ quantity }) => quantity > 0).map(({ itemId }) => itemId)
-  if (restock || ids.length === 0) return
-  await products.getItems({ context: {}, ids, writesOffInStores: true }, { deadline })
 }
 
 /** `contextFor` gives each repeat of the request the same context for a step. */

@@ -4,12 +4,7 @@ import { AppError } from '../../common/errors.ts'
 import type { RefundReply__Output } from '../../db-customers/api.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { Groups, WriteContext } from '../../roles/server/groups.ts'
-import {
-  awaitWriteOffs,
-  findRefund,
-  refundAtOrder,
-  writesOffInStores,
-} from '../../roles/server/refunds.ts'
+import { findRefund, refundAtOrder } from '../../roles/server/refunds.ts'
 
 type SaleRefund = {
   readonly refundId: string
@@ -21,7 +16,7 @@ type SaleRefund = {
   readonly contextFor: (step: string) => WriteContext
 }
 
-export async function orderOfSale(
+async function orderOfSale(
   { products }: Pick<Groups, 'products'>,
   { sellerId, purchaseId }: Pick<SaleRefund, 'sellerId' | 'purchaseId'>,
   deadline: Deadline,
@@ -39,15 +34,9 @@ export async function refundSale(
 ): Promise<RefundReply__Output> {
   const known = await findRefund(groups.customers, wanted.refundId, deadline)
   const order = known ? undefined : await orderOfSale(groups, { ...wanted, purchaseId }, deadline)
-  const units = { ...wanted, from }
-  const atOrder = order && {
-    ...units,
-    orderId: order.id,
-    writesOffInStores: writesOffInStores(order, units),
-  }
+  const atOrder = order && { ...wanted, from, orderId: order.id }
   const decided = atOrder && (await refundAtOrder(groups, { ...atOrder, contextFor }, deadline))
   if (typeof decided === 'object') return decided
-  if (!known && !order) await awaitWriteOffs(groups, wanted, deadline)
   // A repeat gets its first answer from this, too.
   const opening = { ...wanted, refundId: known?.id ?? wanted.refundId, purchaseId }
   return await groups.customers

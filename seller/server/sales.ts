@@ -11,13 +11,12 @@ import type { Api } from '../../platform/http/api.ts'
 import type { ReplyOf } from '../../platform/http/operation.ts'
 import type * as bodies from '../../roles/api/bodies.ts'
 import { type WriteContext, writeContext } from '../../roles/server/groups.ts'
-import { writesOffInStores } from '../../roles/server/refunds.ts'
 import { moneyOf, pageBody, ratingBody, refundBody, timeOf } from '../../roles/server/wire.ts'
 import { keyOf } from '../../roles/server/writes.ts'
 import type { SaleBody } from '../api/bodies.ts'
 import * as operations from '../api/operations/sales.ts'
 import type { SellerOptions } from './options.ts'
-import { orderOfSale, refundSale } from './sale-refund.ts'
+import { refundSale } from './sale-refund.ts'
 
 export function addSales(api: Api, { groups: { products }, sessions }: SellerOptions): void {
   api.operation(operations.listSales, async ({ request, query, deadline }) => {
@@ -68,7 +67,6 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
       const unique = idempotency.requestIdFor('refund').slice(0, 22)
       const lines = [{ itemId: sale.itemId, quantity }]
       if (partnerOfReservation(sale.purchaseId) !== undefined) {
-        const order = await orderOfSale(groups, { sellerId, purchaseId: sale.purchaseId }, deadline)
         const context = writeContext(idempotency, 'open')
         const request = {
           context,
@@ -78,7 +76,6 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
           quantity,
           restock,
           from,
-          writesOffInStores: order ? writesOffInStores(order, { lines, from, restock }) : !restock,
         }
         const traded = await groups.products.refundTradedSale(request, { deadline })
         return opened(tradedRefundBody(traded), traded.replayed)

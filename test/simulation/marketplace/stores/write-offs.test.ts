@@ -1,18 +1,12 @@
 /** Whoever cancels units says whether they exist, and the books and the till both follow that. */
 import { beforeEach, describe, expect, it } from 'vitest'
-import { AppError } from '../../../../common/errors.ts'
 import type { ProductsCommand } from '../../../../db-products/calls.ts'
-import { productsDefinition } from '../../../../db-products/api.ts'
 import { itemAt } from '../../../../db-products/items/tables.ts'
-import { orderMessage, viewOf } from '../../../../db-products/orders/messages.ts'
-import { orderAt } from '../../../../db-products/orders/access.ts'
 import { shelves } from '../../../../db-products/stores/tables.ts'
-import { pathFor } from '../../../../platform/rpc/since.ts'
 import { groupVersionTable } from '../../../../replication/state-machine/state-tables.ts'
-import { refundSale } from '../../../../seller/server/sale-refund.ts'
 import { noticeText } from '../../../../seller/till/notices.ts'
 import type { Till } from '../../../../seller/till/till.ts'
-import { idOf, Street } from './street.ts'
+import { Street } from './street.ts'
 
 let street: Street
 let lamp: Awaited<ReturnType<Street['putUp']>>
@@ -194,58 +188,3 @@ it.each([
     expect(await stock()).toEqual({ forSale: left, inStore: left })
   },
 )
-
-it.each([
-  ['open', { restock: false, from: '' }, true],
-  ['open', { restock: false, from: 'open' }, false],
-  ['open', { restock: true, from: '' }, false],
-  ['delivered', { restock: false, from: '' }, false],
-])('the refund of %s units with %j waits for the upgrade: %s', async (state, answer, waits) => {
-  await order(2, 'offered')
-  if (state === 'delivered') await street.deliver(till)
-  const deadline = { atUnixMs: Infinity }
-  const view = await viewOf(await orderAt(1, street.tables), street.tables)
-  const paths: string[] = []
-  const products = {
-    searchSellerOrders: async () => ({ orders: view.ok ? [orderMessage(view.value, 'USD')] : [] }),
-    async refundSales(request: object) {
-      paths.push(pathFor(productsDefinition().RefundSales, request))
-      return { refund: null }
-    },
-  }
-  const customers = {
-    getRefund: () => Promise.reject(new AppError('REFUND_NOT_FOUND')),
-    openRefund: async () => ({}),
-  }
-  const wanted = {
-    refundId: 'r',
-    purchaseId: street.orders[0]?.purchaseId ?? '',
-    sellerId: 1,
-    lines: [{ itemId: idOf(lamp), quantity: 1 }],
-    contextFor: () => ({}) as never,
-  }
-  await refundSale({ products, customers } as never, { ...wanted, ...answer }, deadline)
-  expect(paths.map((path) => path.endsWith('@31'))).toEqual([waits])
-})
-
-it.each([
-  [false, ['@31', 'open']],
-  [true, ['open']],
-])('a refund without an order, with restock %s, takes the steps %j', async (restock, expected) => {
-  const steps: string[] = []
-  const products = {
-    searchSellerOrders: async () => ({ orders: [] }),
-    getItems: async (request: object) =>
-      steps.push(pathFor(productsDefinition().GetItems, request).slice(-3)),
-  }
-  const customers = {
-    getRefund: () => Promise.reject(new AppError('REFUND_NOT_FOUND')),
-    openRefund: async () => steps.push('open'),
-  }
-  const lines = [{ itemId: idOf(lamp), quantity: 1 }]
-  const wanted = { refundId: 'r', purchaseId: 'p', sellerId: 1, lines, restock, from: '' }
-  const contextFor = () => ({}) as never
-  const deadline = { atUnixMs: Infinity }
-  await refundSale({ products, customers } as never, { ...wanted, contextFor }, deadline)
-  expect(steps).toEqual(expected)
-})
