@@ -1,7 +1,6 @@
 /**
  * Reads what imports up to 0.5.0 have noted in the id of a count. Such ids are in items that were
- * not counted since, in log entries, stored results and the Undo records of browsers, and 0.5.0's
- * importer still sends them.
+ * not counted since, in log entries, stored results and the Undo records of browsers.
  *
  * `0010 v3>5 price?` means: a file had 10 units, of which open orders needed 2, one for each zero.
  * An export of the item's version 3 was edited to 5. The item is a draft that waits for its price.

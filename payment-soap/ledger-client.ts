@@ -1,5 +1,5 @@
 /** Asks the payment service about its ledger. */
-import { type Binding, unbound } from '../common/binding.ts'
+import type { Binding } from '../common/binding.ts'
 import { type Deadline, remainingMs } from '../common/deadline.ts'
 import { AppError, messageOf } from '../common/errors.ts'
 import type { ProcessConfig } from '../platform/config.ts'
@@ -36,20 +36,14 @@ export function connectToLedger({ payment, paymentUrl, tls }: LedgerConfig): Led
     } catch (error) {
       // The request, with its key, must not get into a log.
       const message = `The payment service at ${href} cannot be read: ${messageOf(error)}`
-      const details = { notServed: Object(error).response?.status === 404 }
-      throw new AppError('PAYMENT_UNAVAILABLE', { message, details })
+      throw new AppError('PAYMENT_UNAVAILABLE', { message })
     }
   }
   // Zero would mean no limit.
   const leftMs = (deadline: Deadline): number => Math.max(1, remainingMs(deadline, Date.now()))
   return {
     ask,
-    read: (deadline) =>
-      ask<Binding>('binding', {}, leftMs(deadline)).catch((error: AppError) => {
-        // The payment service of 0.5.0 has no such path.
-        if (error.details.notServed) return { ...unbound, awaitsUpgrade: true }
-        throw error
-      }),
+    read: (deadline) => ask('binding', {}, leftMs(deadline)),
     bind: (request, deadline) => ask('bind', request, leftMs(deadline)),
     close: () => client.close(),
   }

@@ -13,7 +13,7 @@ export type AuditedPayment = {
   readonly amount: number
   /** Null if the card was never used. */
   readonly currency: string | null
-  /** Only the mock tells it, and not that of 0.5.0. */
+  /** Only the mock tells it. */
   readonly chargedAtMs?: number | undefined
   /** Only those that were approved. */
   readonly refunds: readonly { readonly reference: string; readonly amount: number }[]

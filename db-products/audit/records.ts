@@ -113,10 +113,10 @@ export type ProductsRecords = {
   readonly ledgers: {
     readonly balance: SomeAmounts | null
     readonly latest: SomeAmounts | null
-    /** A replica of 0.5.0 lacks `atPickup`, so it is null instead of 0. */
-    readonly booked: Audited<Amounts, 'booked'> & { readonly atPickup?: number | null }
-    /** Those that the orders have booked. Replicas of 0.5.0 do not say. */
-    readonly fees?: number
+    /** `atPickup` is null instead of 0. A replica of 0.6.0 must give the same record. */
+    readonly booked: Audited<Amounts, 'booked'> & { readonly atPickup: number | null }
+    /** Those that the orders have booked. */
+    readonly fees: number
     readonly payouts: Pick<Amounts, 'inTransit' | 'paidOut'>
     /** So much of the test orders that are set aside has gone into payouts. Null: nothing. */
     readonly test_money_paid: number | null

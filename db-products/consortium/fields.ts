@@ -110,7 +110,7 @@ export const tradeShapes = {
   /** The sellers whose postage is paid, and not refunded. */
   postageOf: z.array(field.sellerId).max(100),
   item: offeredItem,
-  /** Instead of `item`, in log entries about partners of data version 9. Servers of 0.5.0 send both. */
+  /** Instead of `item`, in log entries about partners of 0.2.0. Those of 0.5.0 have both. */
   offer: z.object({
     ...terms,
     keywords: z.array(field.text(olderLimits.keywordLengthMax)).max(olderLimits.keywordsMax),

@@ -1,6 +1,6 @@
 /**
  * The requests and replies of consortium.proto are JSON in a string, which servers and
- * replicas of 0.5.0 expect. New calls use typed messages.
+ * replicas of 0.6.0 expect. New calls use typed messages.
  */
 import { z } from 'zod'
 import { jsonIn } from '../../common/json.ts'

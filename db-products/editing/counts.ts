@@ -56,7 +56,7 @@ export async function afterCount(
   return afterChange({ ...item, count_id: count.id, counted, imported }, more)
 }
 
-/** A running importer of 0.5.0 cannot see that a later one has taken its edited export already. */
+/** For log entries from an importer of 0.5.0, which could not see that its export was taken already. */
 function repeatsExport(count: Count, { imported }: ItemRow): boolean {
   if (count.imported !== undefined || imported?.file === undefined) return false
   const { exportVersion, quantities = [] } = importedInFormerId(count.id) ?? {}

@@ -16,7 +16,7 @@ export const sellersStore = z.object({ sellerId: field.accountId, storeId: seria
 export const tillsStore = z.object({
   storeId: serialNumber,
   keyHash,
-  /** Empty: the till has not named itself. Missing: its server, as one of 0.5.0, does not tell. */
+  /** Empty: the till has not named itself. Missing in the log entries of 0.5.0. */
   tillId: z.literal('').or(z.string().regex(reportIdPattern)).optional(),
 })
 

@@ -1,6 +1,6 @@
 /**
  * The rows of stores as sellers see them. The shapes are in common/stores.ts. They travel
- * as JSON in a string, which servers of 0.5.0 expect. New calls use typed messages.
+ * as JSON in a string, which servers of 0.6.0 expect. New calls use typed messages.
  */
 import { UNDELIVERED_REASON } from '../../common/orders/refunds.ts'
 import { itemId } from '../../common/ids.ts'

@@ -18,7 +18,6 @@ export async function readDebt(home: Home, partner: string, deadline: Deadline) 
   const all = await Promise.all(
     home.books.map((books) => books.read('getBalance', request, deadline)),
   )
-  // A running replica of 0.5.0 tells neither, and its group keeps no limit yet.
   const debt = all.reduce((sum, one) => sum + (one.debt ?? 0), 0)
   return { debt, credits: all.map(({ credit = 0 }) => credit) }
 }

@@ -22,7 +22,7 @@ export const PAGE_MAX_BYTES = 4_194_304
 export const CATALOGUE_WAIT_MS = 2_000
 
 /** For a message that is not understood. Earlier releases leave out fields that are required here. */
-export const releaseAdvice = 'Partners need Agora 0.5.0 or later'
+export const releaseAdvice = 'Partners need Agora 0.6.0 or later'
 
 export const purchaseId = z.string().refine((id) => parsePurchaseId(id) !== undefined)
 const currency = z.string().regex(/^[A-Z]{3}$/)
@@ -63,7 +63,7 @@ export const holdRequest = z.object({
   lines: shape.wanted,
   followsOrders: z.literal(true),
   delivery: shape.delivery.optional(),
-  /** Whether its buyer pays with real money. A partner of 0.5.0 neither tells nor compares it. */
+  /** Whether its buyer pays with real money. Missing if its marketplace takes no payments online. */
   mode: z.enum(modes).optional(),
 })
 export const holdAnswer = z.union([

@@ -13,7 +13,7 @@ import { keys, type Marked, note, purchaseOf } from './metadata.ts'
  */
 type Owner = 'own' | 'later' | 'foreign' | 'unmarked'
 
-/** Undefined `lineage`: the replicas still run 0.5.0, for which the name decides alone. */
+/** Undefined `lineage`: no marketplace runs, as for `./agora stripe check`. Then the name decides. */
 export function ownerOf({ metadata }: Marked, lineage: Lineage | undefined): Owner {
   if (lineage === undefined) return 'own'
   const founded = metadata?.[keys.founded]

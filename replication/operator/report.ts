@@ -124,7 +124,6 @@ const reportSchema = z.object({
   writable: z.boolean(),
   reason: text,
   appliedIndex: z.number(),
-  groupVersion: count,
   members: z.array(member),
   madeWith: optional(
     z.object({

@@ -21,19 +21,15 @@ export function groupDefinition(): GroupDefinition {
 
 export function groupService({
   log,
-  groupVersion,
   compareRows,
   requestLog,
 }: {
   readonly log: Pick<ReplicatedLog<never, never>, 'administer' | 'status'>
-  readonly groupVersion: () => number
   readonly compareRows: CompareRows
   readonly requestLog: RequestLog
 }): RpcService {
-  // Without the group's version, `./agora compare` of 0.5.0 would wait for an upgrade.
-  const report = (): string => JSON.stringify({ ...log.status(), groupVersion: groupVersion() })
   const implementation: GroupHandlers = {
-    GetStatus: unary(async () => ({ json: report() }), { requestLog }),
+    GetStatus: unary(async () => ({ json: JSON.stringify(log.status()) }), { requestLog }),
     Administer: unary(
       async (message, { deadline }) => {
         const action = decodeAction(message)

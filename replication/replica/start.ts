@@ -160,7 +160,6 @@ async function serve<Body extends { readonly type: string }, M>(
     secret: config.clusterSecret,
     logger,
     leader: engine.leader,
-    groupVersion: context.groupVersion,
     identity: () => identityIn(ordered.status()),
     reflectionProtos: [...plan.protoFiles, ...(feed ? [feedProto] : []), groupProto],
   })

@@ -17,8 +17,8 @@ type Reported = GroupStatus & TransferProgress & StatusDetails
 
 export type ReplicaStatus = Reported & {
   readonly groupTimeMs: number
-  /** Read it with dateIn(). */
-  readonly dateMs?: number
+  /** The date that new rows get, Unix ms. */
+  readonly dateMs: number
   /** The clock of this machine. */
   readonly clockUnixMs: number
   /** Of its program. */
@@ -59,11 +59,6 @@ export async function statusReply(
     json: JSON.stringify(status),
     metrics: request.metrics ? await context.metrics.metrics() : '',
   }
-}
-
-/** The date that new rows get, Unix ms. A running replica of 0.5.0 gives them group time. */
-export function dateIn({ dateMs, groupTimeMs }: ReplicaStatus): number {
-  return dateMs ?? groupTimeMs
 }
 
 /** As far as this replica knows. Not for a shared database, which decides alone. */

@@ -1,7 +1,6 @@
 /** Carries out the plan of an import, for the command line and for the desk. */
-import { AWAITS_UPGRADE, type FieldProblem } from '../../common/errors.ts'
+import type { FieldProblem } from '../../common/errors.ts'
 import { allPages } from '../../common/pages.ts'
-import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../api.ts'
 import type { Difference, LineDoubt, NewItem, Plan } from './plan/types.ts'
 import type { Catalogue, Problem } from './read/catalogue.ts'
@@ -128,14 +127,6 @@ export class ImportRun {
   }
 
   #refuse(line: number, errors: readonly FieldProblem[]): void {
-    // A running server of 0.5.0 does not know this field.
-    if (errors.some(({ path }) => /^(count\.)?imported$/.test(path))) {
-      throw new ApiProblem(503, {
-        code: 'UNAVAILABLE',
-        detail: AWAITS_UPGRADE,
-        awaitsUpgrade: true,
-      })
-    }
     this.outcome.invalid += 1
     for (const { path, message } of errors) {
       this.outcome.problems.push({ line, message: `${path} ${message}`.trim() })

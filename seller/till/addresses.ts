@@ -17,7 +17,7 @@ const acceptedIn = ({ floor }: Books): TillOrder[] =>
 /** Only an order that is shipped has an address. */
 type Personal = TillNote & Partial<TillAddress>
 
-/** A server of 0.5.0 sends no `notes`. */
+/** The REST contract makes `notes` optional. */
 type Fetched = {
   readonly items: readonly TillAddress[]
   readonly notes?: readonly TillNote[] | undefined

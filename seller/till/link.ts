@@ -35,7 +35,6 @@ async function sendTimed(api: ApiClient, { storeId, tillId }: Sender, body: Till
   const { request } = typedCalls<typeof operations>(api)
   const { body: answer, headers } = await request('POST /v1/stores/{id}/reports', {
     params: { id: storeId },
-    // Not in the body, because a server of 0.5.0 refuses fields that it does not know.
     headers: tillId === undefined ? {} : { [TILL_HEADER]: tillId },
     body,
   })

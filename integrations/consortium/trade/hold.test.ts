@@ -54,7 +54,7 @@ it.each([0, 2])('works if both have %i decimals', async (decimals) => {
 it.each([
   [0, 2, 'its HUF has 0 decimals, not 2'],
   [2, 0, 'its HUF has 2 decimals, not 0'],
-  [undefined, 2, 'currencyDecimals is not valid. Partners need Agora 0.5.0 or later'],
+  [undefined, 2, 'currencyDecimals is not valid. Partners need Agora 0.6.0 or later'],
 ])('is refused to a buyer with %s decimals by an owner with %i', async (ours, theirs, reason) => {
   const { buying, atOwner, warned } = buy(ours, theirs)
   await expect(buying).rejects.toMatchObject({ code: 'PARTNER_UNAVAILABLE' })
@@ -122,5 +122,5 @@ it('is not taken from an owner that is too old to compare the decimals', async (
   const link = new Link({ ...home, send }, partner)
   await expect(holdAt(home, link, hold)).rejects.toThrow('Nothing can be bought from nord')
   expect(written).toMatchObject([{ command: 'noteHold', held: undefined }])
-  expect(warned).toEqual([expect.stringContaining('Partners need Agora 0.5.0 or later')])
+  expect(warned).toEqual([expect.stringContaining('Partners need Agora 0.6.0 or later')])
 })

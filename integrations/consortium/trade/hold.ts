@@ -69,7 +69,8 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Grante
       home.warn(partner, 'a partner does not answer a hold', error)
       throw unavailable(`${partner} cannot be reached at the moment.`)
     })
-  // An owner of 0.5.0 does not compare modes, and may ship real goods for a public shop's test.
+  // Nobody can make a partner upgrade. One from before 0.6.0 names no mode, and would ship real
+  // goods for a public shop's test.
   const mayBeLive = home.paymentMode === 'test' && reply && 'held' in reply && !reply.mode
   const granted = reply && 'held' in reply && !mayBeLive ? reply : undefined
   const { held, parcels } = granted && isAsAsked(granted, hold, partner) ? granted : {}

@@ -107,7 +107,7 @@ export function* checkEntry(
 /** What is available has no second record. It follows from the others, because entries balance. */
 export function* checkLedger(
   seller: number,
-  { balance, latest, booked, fees = 0, payouts }: ProductsRecords['ledgers'],
+  { balance, latest, booked, fees, payouts }: ProductsRecords['ledgers'],
   money: Denomination,
 ): Differences {
   const totals = allOf(latest ?? {})

@@ -1,6 +1,5 @@
 /** Compares the date and the time of each group with the clocks of its machines. */
 import { groupBy } from '../../../common/group-by.ts'
-import { dateIn } from '../../../replication/replica/status.ts'
 import { formatAge } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import type { ProcessStatus, Warning } from './status.ts'
@@ -23,7 +22,7 @@ function leadsIn(processes: readonly ProcessStatus[]): Leads[] {
     const leads = about
       .flatMap(({ replication }) => (replication?.groupTimeMs ? replication : []))
       .map((status) => ({
-        dateMs: dateIn(status) - status.clockUnixMs,
+        dateMs: status.dateMs - status.clockUnixMs,
         groupTimeMs: status.groupTimeMs - status.clockUnixMs,
       }))
       .sort((a, b) => a.dateMs - b.dateMs)

@@ -11,7 +11,6 @@ import { AppError } from '../../../common/errors.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 import { closing, closingAll } from '../../../platform/closing.ts'
 import { runbook } from '../../../replication/halt/halt.ts'
-import { dateIn } from '../../../replication/replica/status.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult } from '../../../roles/cli/output.ts'
@@ -165,13 +164,13 @@ function partOf({ group, survey, copy }: Found, earlier: Earlier | undefined): P
   const about = { group: group.name, ...members }
   const filling = earlier && fillingOf(group.name, earlier)
   const isBehind = copy === undefined || (earlier && lacksRowsOf(earlier.totals, copy))
-  const reachedMs = best && !isBehind ? dateIn(best.status) + clockMarginMs : 0
+  const reachedMs = best && !isBehind ? best.status.dateMs + clockMarginMs : 0
   if (filling !== undefined && reachedMs < Date.parse(filling.report.asOf)) {
     return { rows: filling.rows, report: { ...about, ...filling.report } }
   }
   if (best === undefined || copy === undefined) throw noSurvivor(group, survey, earlier)
   const { index: position, isEmpty } = copy
-  const asOf = new Date(dateIn(best.status)).toISOString()
+  const asOf = new Date(best.status.dateMs).toISOString()
   const unapplied = Math.max(0, loggedIndex - position)
   return { rows: copy, report: { ...about, source: best.name, position, asOf, unapplied, isEmpty } }
 }

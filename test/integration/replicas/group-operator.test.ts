@@ -32,7 +32,6 @@ class FakeGroup {
       const services = [
         groupService({
           log,
-          groupVersion: () => 1,
           compareRows: async () => undefined,
           requestLog: createRequestLog(logger),
         }),

@@ -21,7 +21,6 @@ import type {
   SequencerGroupStatus,
   SequencerMemberStatus,
 } from '../../../replication/operator/sequencer-status.ts'
-import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { command, type Name, statusOf } from '../../e2e/commands.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { moreWork, startWorkload, type Workload } from '../../e2e/workload.ts'
@@ -140,14 +139,6 @@ it('a lost disk counts in no quorum until it is restored', async () => {
   // The refused write may have taken effect, but only once.
   expect([11, 12]).toContain((await buyer.addToCart(item.id, 1)).lines[0]?.quantity)
   expect(await differences(cluster, 'customers')).toEqual([])
-})
-
-it("each member tells its group's version, which the commands of 0.5.0 read", async () => {
-  using connection = connectToCustomers(existingCluster(cluster.directory.path))
-  await eventually(async () => {
-    const versions = (await connection.operator.askAll()).map(({ report }) => report?.groupVersion)
-    expect(versions).toEqual([stateVersion, stateVersion, stateVersion])
-  })
 })
 
 const addressOf = (id: number): string => `127.0.0.1:${firstPort + 1_500 + 5 * id}`

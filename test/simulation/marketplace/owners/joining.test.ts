@@ -81,7 +81,7 @@ it('only a new partner gets a limit for its debt by itself, and it stays [U9]', 
   await joining.changePartner(await now(), 'nord', { debt: '25.50' })
   await joining.changePartner(await now(), 'nord', { units: '10' })
   await joining.addPartner(await now(), line)
-  // As a running office of 0.5.0 sends it.
+  // As in a log entry from an office of 0.5.0.
   await write('putPartner', { ownName: 'sud', partner: { ...nord, hasOurDecimals: false } })
   for (const debt of ['', '-1', '1,000', '0.001', '99999999999999']) {
     const changing = joining.changePartner(await now(), 'nord', { debt })
