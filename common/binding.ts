@@ -18,8 +18,6 @@ export type Binding = {
   readonly progress: number
   /** The progress that it has recorded of other parts. */
   readonly reached: readonly Reached[]
-  /** It is of a release that has no bindings, so it cannot take one yet. */
-  readonly awaitsUpgrade: boolean
 }
 
 export const unbound: Binding = {
@@ -28,7 +26,6 @@ export const unbound: Binding = {
   isRestored: false,
   progress: 0,
   reached: [],
-  awaitsUpgrade: false,
 }
 
 /** Undefined: it has never recorded that part. */

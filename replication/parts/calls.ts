@@ -52,7 +52,8 @@ export function bind(
     shape: bindFields,
     async apply(command, tables): Promise<Outcome<Binding>> {
       await store(command, tables)
-      return succeed(await readBinding(names, tables))
+      // Nothing reads this field, but the result is stored, and must equal that of a replica of 0.6.0.
+      return succeed({ ...(await readBinding(names, tables)), awaitsUpgrade: false })
     },
     reply: message,
   }

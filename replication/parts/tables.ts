@@ -11,8 +11,6 @@ import {
 } from '../../platform/postgres/tables/tables.ts'
 import type { Restored } from '../state-machine/application.ts'
 import { counters } from '../state-machine/counters.ts'
-import { groupVersionTable } from '../state-machine/state-tables.ts'
-import { versionOf } from '../state-machine/versions.ts'
 
 export const bindingSchemaSql = `
   CREATE TABLE IF NOT EXISTS state.binding (
@@ -54,32 +52,24 @@ type Stored = {
   readonly row: RowOf<typeof bindings> | undefined
   /** Of the counters of its progress. */
   readonly sum: number
-  readonly groupVersion: number
 }
 
-function bindingOf({ row, sum, groupVersion }: Stored): Binding {
-  if (row === undefined) {
-    return { ...unbound, progress: sum, awaitsUpgrade: groupVersion === versionOf['0.5.0'] }
-  }
+function bindingOf({ row, sum }: Stored): Binding {
+  if (row === undefined) return { ...unbound, progress: sum }
   const { marketplace, former, is_restored: isRestored, reached, by_time } = row
-  return { marketplace, former, isRestored, progress: sum - by_time, reached, awaitsUpgrade: false }
+  return { marketplace, former, isRestored, progress: sum - by_time, reached }
 }
 
 /** While a command is applied. */
 export async function readBinding(names: ProgressCounters, rows: Rows): Promise<Binding> {
-  return bindingOf({
-    row: await rows.get(bindings, theOne),
-    sum: await sumOf(names, rows),
-    groupVersion: (await rows.get(groupVersionTable, theOne))?.version ?? 1,
-  })
+  return bindingOf({ row: await rows.get(bindings, theOne), sum: await sumOf(names, rows) })
 }
 
 // One statement, because a sweep changes the counters and `by_time` together. A mix of two moments
 // would give a progress that the group never had, and the other parts would record it.
 const storedSql = `
   SELECT (SELECT to_jsonb(stored) FROM state.binding AS stored) AS row,
-    (SELECT coalesce(sum(value), 0)::bigint FROM state.counters WHERE name = ANY ($1)) AS sum,
-    coalesce((SELECT version FROM state.group_version), 1) AS "groupVersion"`
+    (SELECT coalesce(sum(value), 0)::bigint FROM state.counters WHERE name = ANY ($1)) AS sum`
 
 export async function committedBinding(
   names: ProgressCounters,

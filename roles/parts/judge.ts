@@ -86,7 +86,7 @@ export function compare([part, subject]: Named, [other, witness]: Named): Misfit
   if (subject.marketplace === '') {
     // Beside Stripe, the ledger has no payment that could be lost.
     if (reached === undefined || (!isGroup(part) && reached === 0)) return undefined
-    const isEmpty = subject.progress === 0 && !subject.awaitsUpgrade
+    const isEmpty = subject.progress === 0
     return isEmpty ? misfit('empty', `is empty, but ${nameOf(other)} knows a used one`) : older
   }
   if (witness.former.includes(subject.marketplace)) {
@@ -114,10 +114,9 @@ export function expectationOf(part: string, known: Bindings): string | undefined
   }
   if (customers === undefined) return expectation(marketplace, 0)
   const reached = reachedBy(part, customers)
-  if (reached !== undefined) return expectation(marketplace, reached)
-  return own?.awaitsUpgrade ? '' : undefined
+  return reached === undefined ? undefined : expectation(marketplace, reached)
 }
 
 function isUsed(binding: Binding | undefined): boolean {
-  return binding !== undefined && (binding.progress > 0 || binding.awaitsUpgrade)
+  return binding !== undefined && binding.progress > 0
 }

@@ -1,6 +1,6 @@
 /** Reads and writes the bindings of a marketplace's parts. */
 import { randomBytes, randomUUID } from 'node:crypto'
-import { type Binding, type Reached, reachedBy, unbound } from '../../common/binding.ts'
+import { type Binding, type Reached, reachedBy } from '../../common/binding.ts'
 import { type Deadline, unlessOutage, unlessUpgrading } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { productGroupName } from '../../common/product-groups.ts'
@@ -40,14 +40,7 @@ export function partsOf(
 
 function groupPart(group: GroupCalls): Part {
   return {
-    read: (deadline) =>
-      group.getBinding({ context: {} }, { deadline }).catch((error: unknown) => {
-        // Only replicas of 0.5.0 have answered.
-        if (error instanceof AppError && error.details.awaitsUpgrade) {
-          return { ...unbound, awaitsUpgrade: true }
-        }
-        throw error
-      }),
+    read: (deadline) => group.getBinding({ context: {} }, { deadline }),
     bind({ marketplace, reached, settles = false }, deadline) {
       const context = { requestId: randomUUID(), isIdempotent: true }
       return group.bind({ context, marketplace, reached: [...reached], settles }, { deadline })
@@ -108,7 +101,7 @@ async function readAll(parts: Parts, timeoutMs: number): Promise<Omit<Findings, 
 /** Whether all groups have answered, can be bound, and are not. */
 export function needsFounding(parts: Parts, { bindings, misfits }: Findings): boolean {
   const groups = [...parts.keys()].filter(isGroup).map((name) => bindings.get(name))
-  return misfits.size === 0 && groups.every((one) => one?.marketplace === '' && !one.awaitsUpgrade)
+  return misfits.size === 0 && groups.every((one) => one?.marketplace === '')
 }
 
 /** Several servers may try at once. The first id in the customers' log counts. */
@@ -143,9 +136,7 @@ export async function record(
     const progress = withProgress ? subject.progress : 0
     return progress > (reachedBy(part, witness) ?? -1) ? [{ part, progress }] : []
   }
-  const others = [...bindings].filter(
-    ([name, binding]) => name !== 'customers' && !misfits.has(name) && !binding.awaitsUpgrade,
-  )
+  const others = [...bindings].filter(([name]) => name !== 'customers' && !misfits.has(name))
   await Promise.all(
     others.map(async ([name, binding]) => {
       const reached = news('customers', customers, binding)

@@ -8,7 +8,6 @@ import { bind } from '../../../replication/parts/calls.ts'
 import { markRestored, readBinding, withoutProgress } from '../../../replication/parts/tables.ts'
 import { nextNumber } from '../../../replication/state-machine/counters.ts'
 import { MemoryTables } from '../../../replication/state-machine/memory-tables.fixture.ts'
-import { groupVersionTable } from '../../../replication/state-machine/state-tables.ts'
 import { examine, type Part, type Parts } from '../../../roles/parts/parts.ts'
 import { PartsWatch } from '../../../roles/parts/watch.ts'
 
@@ -33,8 +32,6 @@ class Disk {
 
   work = () => this.write((tables) => nextNumber('work', tables))
   read = (): Promise<Binding> => readBinding(['work'], this.tables)
-  atVersion = (version: number) =>
-    this.write(async (tables) => tables.put(groupVersionTable, { one: true, version }))
 }
 
 class Marketplace {
@@ -206,12 +203,8 @@ it('an empty ledger may take the place of one that never had a payment', async (
   expect(await market.misfits()).toEqual({ ledger: 'empty' })
 })
 
-it('the data of the latest release is served during its upgrade, and bound after it', async () => {
+it('the data of a release without bindings is served, and bound', async () => {
   for (const name of names) await market.disk(name).work()
-  await market.disk('products').atVersion(24)
-  await market.trade()
-  expect((await market.disk('customers').read()).marketplace).toBe('')
-  await market.disk('products').atVersion(31)
   await market.trade()
   market.disks.set('customers', new Disk())
   expect(await market.misfits()).toEqual({ customers: 'empty' })
