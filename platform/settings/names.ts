@@ -1,5 +1,6 @@
 /** The names of Agora's variables, and which of them somebody may have meant. */
 import { groupNumbers, productDbsVariable, SLOTS } from '../../common/product-groups.ts'
+import { isWithinSlips } from '../../common/spelling.ts'
 import { assetPath } from '../assets.ts'
 import { readText } from '../text-file.ts'
 
@@ -57,34 +58,9 @@ function hasWordsOf(name: string, variable: string): boolean {
   )
 }
 
-/** One typo away, or two for a long word. */
+/** The first of the candidates with the fewest typos: at most one, or two for a long word. */
 export function nearest(word: string, candidates: readonly string[]): string | undefined {
-  let found: string | undefined
-  let typosMax = word.length < 8 ? 1 : 2
-  for (const candidate of candidates) {
-    if (Math.abs(candidate.length - word.length) > typosMax) continue
-    const typos = typosBetween(word, candidate)
-    if (typos <= typosMax) [found, typosMax] = [candidate, typos - 1]
-  }
-  return found
-}
-
-/** Letters that are added, left out, replaced or swapped (optimal string alignment). */
-function typosBetween(a: string, b: string): number {
-  let beforeLast: number[] = []
-  let last = Array.from({ length: b.length + 1 }, (_, column) => column)
-  for (let row = 1; row <= a.length; row += 1) {
-    const next = [row]
-    for (let column = 1; column <= b.length; column += 1) {
-      const isSwapped = a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1]
-      next[column] = Math.min(
-        (last[column] ?? Infinity) + 1,
-        (next[column - 1] ?? Infinity) + 1,
-        (last[column - 1] ?? Infinity) + Number(a[row - 1] !== b[column - 1]),
-        isSwapped ? (beforeLast[column - 2] ?? Infinity) + 1 : Infinity,
-      )
-    }
-    ;[beforeLast, last] = [last, next]
-  }
-  return last[b.length] ?? 0
+  const within = (slips: number): string | undefined =>
+    candidates.find((candidate) => isWithinSlips(word, candidate, slips))
+  return within(0) ?? within(1) ?? (word.length < 8 ? undefined : within(2))
 }
