@@ -1,4 +1,9 @@
-/** What the customers group does when its date is set back (replication/state-machine/date.ts). */
+/**
+ * Repairs the rows of the customers group after its date was set back
+ * (replication/state-machine/date.ts). Say the clocks were a year ahead, and are right again. The rows
+ * of that time are now dated in the future: they would sort after all new ones, and their sessions and
+ * locks would last for a year. A restore calls this too, because its backup may have such rows.
+ */
 import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import { mails } from '../replication/mail/rows.ts'
 import type { SetBack } from '../replication/state-machine/application.ts'
@@ -19,7 +24,7 @@ import { postpone } from './sweep.ts'
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
 
-/** Adds the sales of later hours to the hour that begins at $1. */
+/** Moves the sums of future hours into the present hour, which begins at $1. No sale gets lost. */
 const futureSalesSql = `
   WITH future AS (DELETE FROM state.sales_by_hour WHERE start_ms > $1 RETURNING *)
   INSERT INTO state.sales_by_hour AS hour (start_ms, purchases, amount, refunded)
@@ -27,9 +32,17 @@ const futureSalesSql = `
   ON CONFLICT (start_ms) DO UPDATE SET purchases = hour.purchases + excluded.purchases,
     amount = hour.amount + excluded.amount, refunded = hour.refunded + excluded.refunded`
 
-/** Screening keeps a row for little more than an hour, and would count these as recent for longer. */
+/**
+ * Fraud screening counts what happened in the last hour, and its rows expire soon after. One that
+ * expires much later is from the future, and would count as recent until then.
+ */
 const futureActivitySql = 'DELETE FROM state.activity WHERE expires_at_ms > $1'
 
+/**
+ * `redating` gives future dates the present one, and moves each of the `deadlines` back as far as the
+ * date from which it is counted. `limiting` is for a deadline whose beginning is not stored: it
+ * shortens it to the given time from now. A new column with a date belongs in this list.
+ */
 const redatings: readonly Redating[] = [
   redating(accounts, { columns: ['created_at_ms'], inJson: { hidden: ['untilMs'] } }),
   redating(lastLogins, { columns: ['at_ms'] }),
@@ -57,8 +70,10 @@ const redatings: readonly Redating[] = [
   (tables, dateMs) => tables.execute(futureActivitySql, [dateMs + 2 * HOUR_MS], [activity]),
 ]
 
+/** `dateMs` is the new date. `byMs` is how far it has gone back, or 0 after a restore. */
 export async function dateSetBack(tables: TableSession, { dateMs, byMs }: SetBack): Promise<void> {
   await keepFoundingTime(tables, dateMs)
+  // Deadlines move with the date, so a session that had an hour left still has one.
   if (byMs > 0) await postpone(tables, -byMs)
   for (const redate of redatings) await redate(tables, dateMs)
 }

@@ -1,7 +1,16 @@
 /**
- * Keeps what this replica has applied until the store of backups has it, and counts the changes in
- * it. It begins with the first cut, so a marketplace without automatic backups keeps nothing. It
- * gives up rather than fail a write (docs/internals/decisions/0082).
+ * Between two backups, the commands that a group applies are sent to the store of backups, so that a
+ * restore can replay them (docs/internals/decisions/0082). Each replica keeps the commands that the
+ * store still lacks. They are the *tail* of its log.
+ *
+ * - A *cut* is a numbered point in the logs of all groups at which a restore can end. In this log, cut
+ *   7 lies just before the first entry that carries the number 7 or a higher one.
+ * - The *head* is the last cut that the store has. The tail before it can be deleted.
+ * - A *change* is a command that somebody would miss, unlike a tick of the clock.
+ *
+ * The tail begins with the first cut, so a marketplace without automatic backups keeps none. If it
+ * grows too large or its disk fails, it is dropped, because trade must not wait for it. Another
+ * replica's tail or a new backup then takes its place.
  */
 import type { Logger } from '../../platform/observability/log.ts'
 import { hearOfCut, latestCut } from '../../platform/rpc/cut-number.ts'
@@ -44,17 +53,20 @@ export type Unsaved = {
 
 export type TailOptions<C> = {
   readonly folder: string
-  /** Its name in `positions`, such as `products2`. */
+  /** The group's name in the head's `positions`, such as `products2`. */
   readonly part: string
-  /** False for what goes on when nobody trades. It waits for the next change. */
+  /** False for housekeeping. It is kept, too, but only sent to the store with the next change. */
   readonly isChange: (command: C) => boolean
-  /** As the database has it. */
+  /** Reads the latest cut and the head from this replica's database. */
   readonly readCut: () => Promise<CutRow | undefined>
   readonly logger: Pick<Logger, 'warn'>
   readonly maxBytes?: number
 }
 
-/** The changes between two entries that carry the number of a cut. Times of performance.now(). */
+/**
+ * Counts the changes from one cut to the next, so that pendingAfter() need not read the files. Times
+ * are those of performance.now().
+ */
 type Tally = {
   readonly firstIndex: number
   readonly firstAtMs: number
@@ -66,12 +78,16 @@ type Tally = {
 export class Tail<C extends AnyCommand> {
   readonly files: TailFiles<C>
   readonly #options: TailOptions<C>
-  /** Of the latest cut in the log. */
+  /** The number of the latest cut in the log. */
   #number = 0
+  /** When this replica last saw an entry with such a number. */
   #cutAtMs = performance.now()
   #head: Head | null = null
+  /** The last log index that the database has. */
   #applied: number
+  /** Oldest first. */
   #tallies: Tally[] = []
+  /** False after a cut: the next change then begins a new tally. */
   #isTallyOpen = false
 
   private constructor(options: TailOptions<C>, applied: number) {
@@ -80,7 +96,7 @@ export class Tail<C extends AnyCommand> {
     this.files = new TailFiles(options.folder, (error) => this.#giveUp(error))
   }
 
-  /** `applied` is the position of the database. */
+  /** Goes on with the files of the previous process. `applied` is the position of the database. */
   static async open<C extends AnyCommand>(
     options: TailOptions<C>,
     applied: number,
@@ -99,7 +115,7 @@ export class Tail<C extends AnyCommand> {
     return { number: this.#number, head: this.#head }
   }
 
-  /** `position` must be that of a cut. */
+  /** Counts the changes after `position`. That must be where a cut lies, because tallies end there. */
   pendingAfter(position: number): Pending {
     const { first = Infinity, last = 0 } = this.files.range ?? {}
     const tallies = this.#tallies.filter(({ firstIndex }) => firstIndex > position)
@@ -113,7 +129,7 @@ export class Tail<C extends AnyCommand> {
     }
   }
 
-  /** Undefined: no stream has begun. */
+  /** For the status and the metrics. Undefined: the changes follow no backup yet. */
   unsaved(): Unsaved | undefined {
     const head = this.#head
     if (head === null) return undefined
@@ -123,7 +139,10 @@ export class Tail<C extends AnyCommand> {
     return { changes, sinceMs, savedAtMs, hasBackup: !head.isBroken, isExact }
   }
 
-  /** `log`, which gives a command the number of a cut that is new to the group. */
+  /**
+   * Wraps `log`. If this replica has heard of a newer cut than its group has applied, each command
+   * carries that cut's number. So a command never lies before a cut if its cause lies after it.
+   */
   numbering<R>(log: ReplicatedLog<C, R>): ReplicatedLog<C, R> {
     const numbered = (command: C): C =>
       latestCut() > this.#number
@@ -138,7 +157,7 @@ export class Tail<C extends AnyCommand> {
     }
   }
 
-  /** `stateMachine`, whose entries go into the tail. */
+  /** Wraps `stateMachine`, so that each entry goes into the tail before it is applied. */
   following(stateMachine: StateMachine<C, AppliedResult>): StateMachine<C, AppliedResult> {
     return {
       position: () => stateMachine.position(),
@@ -149,13 +168,14 @@ export class Tail<C extends AnyCommand> {
         return position
       },
       apply: async (batch, upTo, positionAt) => {
-        // First, because a read may see the rows before this replica hears of their commit.
+        // The number is noted first. A read may see the new rows before apply() returns, and its
+        // answer must already carry the number.
         const number = batch.reduce(
           (max, { command }) => Math.max(max, command.request.cut ?? 0),
           0,
         )
         this.#hearOf(number)
-        // Before the batch, because a tail that ends before the database is dropped at a start.
+        // The tail must not lag behind the database, or the next start would drop it for its gap.
         if (number > 0 || this.files.range !== undefined) this.#keep(batch, upTo.index)
         const results = await stateMachine.apply(batch, upTo, positionAt)
         this.#applied = (await stateMachine.position()).index
@@ -165,20 +185,23 @@ export class Tail<C extends AnyCommand> {
     }
   }
 
+  /** Appends an entry for each log index up to `upTo`, also for those without a command. */
   #keep(batch: readonly Ordered<C>[], upTo: number): void {
     const { files } = this
-    // The tail may have this entry from before it was refused, and nobody must apply it.
+    // The operator has refused a command that halted the group. The tail may have it from the failed
+    // attempt, and a restore must not replay it.
     if (batch.some(({ isRefused }) => isRefused)) {
       this.#giveUp(new Error('an entry was refused'))
       return
     }
+    // The database has jumped ahead, as after a copy from another replica. A tail has no gaps.
     if (files.range !== undefined && files.range.last < this.#applied) this.#clear()
     const isUnused = performance.now() - this.#cutAtMs > UNUSED_MAX_MS
     if (isUnused || files.sizeBytes > (this.#options.maxBytes ?? usualMaxBytes)) {
       this.#giveUp(new Error('the store is too far behind'))
       return
     }
-    // A batch that has ended early comes again.
+    // If only a part of a batch was applied, the rest comes again, and the tail has it already.
     const after = files.range?.last ?? this.#applied
     const entries = Array.from({ length: upTo - after }, (_, n): [number, C[]] => [
       after + 1 + n,
@@ -203,6 +226,7 @@ export class Tail<C extends AnyCommand> {
     this.#isTallyOpen = true
   }
 
+  /** A cut command tells the group its new head. Whatever lies before that is deleted. */
   #noteCuts(batch: readonly Ordered<C>[], results: readonly AppliedResult[]): void {
     for (const [place, { outcome }] of results.entries()) {
       const { command } = batch[place] as Ordered<C>
@@ -224,6 +248,7 @@ export class Tail<C extends AnyCommand> {
     this.#hearOf(number)
   }
 
+  /** The process hears of the number, too, and passes it on with its calls and answers. */
   #hearOf(number: number): void {
     this.#number = Math.max(this.#number, number)
     if (number > 0) this.#cutAtMs = performance.now()
