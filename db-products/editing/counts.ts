@@ -12,7 +12,7 @@ import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import * as field from '../fields.ts'
 import { refuseField } from '../items/outcomes.ts'
 import { spareOf, warehouseOf, withOwedSettled, withUnits } from '../items/stock.ts'
-import { type ItemRow } from '../items/tables.ts'
+import type { ItemRow } from '../items/tables.ts'
 
 /** Without `units` and `change`, the item only remembers `id` and `imported`. */
 export const warehouseCount = z.object({

@@ -16,12 +16,12 @@ import { mailChanges } from '../../orders/mails.ts'
 import { holdsFor } from '../../orders/money/bank.ts'
 import { orderAt, ordersOfPurchase } from '../../orders/access.ts'
 import { withRequest } from '../../orders/units.ts'
-import {
-  type OrderLine,
-  type ReplicaSync,
-  type Return,
-  type SellerOrderRow,
-  type Shipment,
+import type {
+  OrderLine,
+  ReplicaSync,
+  Return,
+  SellerOrderRow,
+  Shipment,
 } from '../../orders/tables.ts'
 import { followingRefunds } from '../../refunds/recovery/order.ts'
 import { type OwnersWord, takeOwnersWord } from '../../refunds/trades.ts'
