@@ -10,6 +10,7 @@ import { until } from '../../../platform/until.ts'
 import { newCluster } from '../cluster.ts'
 import { environmentOf } from '../processes/environment.ts'
 import { isRunning, surroundingsOf } from '../processes/running.ts'
+import { writeSettingsRecord } from '../settings/record.ts'
 import { controlProcess } from './control.ts'
 import { refusedSettings } from './refused-settings.ts'
 import { restartRolling } from './rolling-restart.ts'
@@ -52,6 +53,10 @@ const overGrpc = {
 describe('a rolling restart', needs(linux), () => {
   it('stops nothing if a buyer server would refuse its screening rules', async () => {
     const { cluster, buyer } = await runningWith({}, 'account.tier == "premum"')
+    const { directory } = cluster
+    const settings = { file: join(directory.path, '.env'), salt: '', shell: {}, flags: {} }
+    const own = { supervisorIdentity: buyer.identity, latest: {}, processes: {}, pending: [] }
+    writeSettingsRecord(directory, { ...settings, ...own })
     const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
     expect(await restartRolling(cluster, { only: undefined, timeoutMs: 0 })).toBe(1)
     expect(written.mock.calls.map(([text]) => text).join('')).toMatch(
@@ -91,8 +96,13 @@ it('a supervisor that keeps no record of settings restarts nothing', needs(linux
   const { cluster, buyer } = await runningWith({})
   const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   expect(await controlProcess(cluster.directory, 'restart', 'buyer-0')).toBe(1)
-  expect(written.mock.calls.map(([text]) => text).join('')).toMatch(
-    /from before 0\.5\.0.*Stop it, and start it again.*Nothing was restarted/s,
-  )
+  expect(await restartRolling(cluster, { only: undefined, timeoutMs: 0 })).toBe(1)
+  const refusal = /from before 0\.6\.0.*\nStop it, and start it again.*\nNothing was restarted/g
+  expect(
+    written.mock.calls
+      .map(([text]) => text)
+      .join('')
+      .match(refusal),
+  ).toHaveLength(2)
   expect(isRunning(cluster.directory, buyer)).toBe(true)
 })
