@@ -47,12 +47,7 @@ export function route<const Schemas extends RouteSchemas>(
   schemas: Schemas,
   work: (input: RouteInput<Schemas>) => Promise<RouteReply>,
 ): RequestHandler {
-  const strict = {
-    params: strictly(schemas.params),
-    // A misspelt filter must not be ignored: the request would read or change more than was meant.
-    query: strictly(schemas.query ?? z.object({})),
-    body: schemas.lenient ? schemas.body : strictly(schemas.body),
-  }
+  const strict = validatorsOf(schemas)
   return async (request, response) => {
     const fields: FieldProblem[] = []
     const input = {
@@ -70,6 +65,18 @@ export function route<const Schemas extends RouteSchemas>(
     }
     if (fields.length > 0) throw invalid(fields)
     send(response, await work(input as RouteInput<Schemas>))
+  }
+}
+
+type Validators = Readonly<Record<'params' | 'query' | 'body', ZodType | undefined>>
+
+/** What a route checks requests with: its schemas, made to refuse unknown fields. */
+export function validatorsOf({ params, query, body, lenient }: RouteSchemas): Validators {
+  return {
+    params: strictly(params),
+    // A misspelt filter must not be ignored: the request would read or change more than was meant.
+    query: strictly(query ?? z.object({})),
+    body: lenient ? body : strictly(body),
   }
 }
 

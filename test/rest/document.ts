@@ -8,10 +8,13 @@ export type JsonSchema = {
   readonly items?: JsonSchema
   readonly enum?: readonly unknown[]
   readonly allOf?: readonly JsonSchema[]
+  readonly anyOf?: readonly JsonSchema[]
+  readonly oneOf?: readonly JsonSchema[]
   readonly minimum?: number
   readonly maximum?: number
   readonly minLength?: number
   readonly maxLength?: number
+  readonly minItems?: number
   readonly maxItems?: number
   readonly pattern?: string
   readonly default?: unknown
@@ -37,6 +40,7 @@ export type OperationObject = {
   readonly security?: readonly unknown[]
   readonly parameters?: readonly Parameter[]
   readonly requestBody?: {
+    readonly required?: boolean
     readonly content: { readonly 'application/json': { readonly schema: JsonSchema } }
   }
   readonly responses: Readonly<Record<string, ApiResponse>>
