@@ -16,6 +16,7 @@ type Schema = {
   readonly enum?: readonly unknown[]
   readonly const?: unknown
   readonly properties?: Named<Schema>
+  readonly required?: readonly string[]
   readonly items?: Schema
   readonly additionalProperties?: Schema | boolean
 } & { readonly [kind in 'allOf' | 'anyOf' | 'oneOf']?: readonly Schema[] }
@@ -24,8 +25,8 @@ type Body = { readonly content?: Named<{ readonly schema?: Schema }>; readonly h
 
 type Operation = {
   readonly operationId: string
-  readonly parameters?: readonly { name: string; in: string; schema: Schema }[]
-  readonly requestBody?: Body
+  readonly parameters?: readonly { name: string; in: string; required: boolean; schema: Schema }[]
+  readonly requestBody?: Body & { readonly required?: boolean }
   readonly responses: Named<Body>
 }
 
@@ -34,21 +35,25 @@ type Document = {
   readonly components: { readonly schemas: Named<Schema> }
 }
 
+/** What a schema refers to, combines or offers as alternatives. */
+function partsOf({ $ref, allOf, anyOf, oneOf }: Schema, named: Named<Schema>): Schema[] {
+  const referred = $ref === undefined ? [] : [named[$ref.replace(/.*\//, '')] ?? {}]
+  return [referred, allOf, anyOf, oneOf].flatMap((some) => some ?? [])
+}
+
 /**
  * One fact for each type or value that `path` can have, and the same for what it contains. It follows
  * references, because the name of a schema is in no request or response.
  */
 function schemaFacts(path: string, schema: Schema, named: Named<Schema>): string[] {
-  const { $ref, type = [], properties = {}, items, additionalProperties: others } = schema
-  const referred = $ref === undefined ? [] : [named[$ref.replace(/.*\//, '')] ?? {}]
-  const parts = [referred, schema.allOf, schema.anyOf, schema.oneOf].flatMap((some) => some ?? [])
+  const { type = [], properties = {}, items, additionalProperties: others } = schema
   const inside = [
     ...Object.entries(properties).flatMap(([key, one]) =>
       schemaFacts(`${path}.${key}`, one, named),
     ),
     ...(items ? schemaFacts(`${path}[]`, items, named) : []),
     ...(typeof others === 'object' ? schemaFacts(`${path}.*`, others, named) : []),
-    ...parts.flatMap((part) => schemaFacts(path, part, named)),
+    ...partsOf(schema, named).flatMap((part) => schemaFacts(path, part, named)),
   ]
   const values = 'const' in schema ? [schema.const] : schema.enum
   const kinds = values?.map((value) => JSON.stringify(value)) ?? [type].flat()
@@ -56,6 +61,38 @@ function schemaFacts(path: string, schema: Schema, named: Named<Schema>): string
   const own = kinds.filter((kind) => inside.length === 0 || !/^(object|array)$/.test(kind))
   const facts = [...own.map((kind) => `${path}: ${kind}`), ...inside]
   return facts.length === 0 ? [`${path}: any`] : facts
+}
+
+/**
+ * One fact for each object of a request, with the fields that it requires: `addToCart body requires
+ * itemId, quantity`. The fact is gone once a field becomes required, whether it is old or new.
+ */
+function requiredFacts(path: string, schema: Schema, named: Named<Schema>): string[] {
+  const { properties, required = [], items, additionalProperties: others } = schema
+  return [
+    ...(properties ? [requires(path, required)] : []),
+    ...Object.entries(properties ?? {}).flatMap(([key, one]) =>
+      requiredFacts(`${path}.${key}`, one, named),
+    ),
+    ...(items ? requiredFacts(`${path}[]`, items, named) : []),
+    ...(typeof others === 'object' ? requiredFacts(`${path}.*`, others, named) : []),
+    ...partsOf(schema, named).flatMap((part) => requiredFacts(path, part, named)),
+  ]
+}
+
+const requires = (path: string, names: readonly string[]): string =>
+  `${path} requires ${names.toSorted().join(', ') || 'nothing'}`
+
+function requestFacts(operation: Operation, named: Named<Schema>): string[] {
+  const { operationId: id, parameters = [], requestBody } = operation
+  const needed = parameters.filter((one) => one.required && one.in !== 'path')
+  const names = needed.map((one) => `${one.in} ${one.name}`)
+  return [
+    requires(id, requestBody?.required ? [...names, 'a body'] : names),
+    ...Object.values(requestBody?.content ?? {}).flatMap(({ schema = {} }) =>
+      requiredFacts(`${id} body`, schema, named),
+    ),
+  ]
 }
 
 /** Errors and the headers of responses are much the same everywhere, so they name no operation. */
@@ -78,6 +115,7 @@ function documentFacts({ paths, components: { schemas } }: Document): string[] {
     Object.entries(methods).flatMap(([method, operation]) => [
       `${operation.operationId} ${method.toUpperCase()} ${path}`,
       ...operationFacts(operation),
+      ...requestFacts(operation, schemas),
     ]),
   )
 }
