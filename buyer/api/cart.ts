@@ -4,7 +4,7 @@ import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { CartBody, OtherPurchaseBody } from './bodies.ts'
-import type * as operations from './operations/cart.ts'
+import type * as operations from '../operations/cart.ts'
 
 /** A new address or a remembered one, stores for pickup, or both. */
 export type DeliveryRequest = BodyOf<typeof operations.setDelivery>

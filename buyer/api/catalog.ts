@@ -5,7 +5,7 @@ import type { ApiClient, ReadOptions } from '../../roles/api/http-client.ts'
 import type { ShippingTermsBody } from '../../roles/api/orders.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { FoundItemBody, SellerRatingBody } from './bodies.ts'
-import type * as operations from './operations/catalog.ts'
+import type * as operations from '../operations/catalog.ts'
 
 type Found = PageBody<FoundItemBody> &
   Omit<AnswerOf<typeof operations.searchItems>, 'items' | 'next'>

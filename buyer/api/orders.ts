@@ -6,7 +6,7 @@ import { orderMethods } from '../../roles/api/order-client.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { RememberedAddressBody } from './delivery-bodies.ts'
-import type * as operations from './operations/orders.ts'
+import type * as operations from '../operations/orders.ts'
 
 /** Without `lines`: all that was shipped. */
 export type ReturnRequest = BodyOf<typeof operations.requestReturn>

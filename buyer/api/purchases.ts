@@ -12,7 +12,7 @@ import { typedCalls } from '../../roles/api/typed-calls.ts'
 import { LINE_WAIT_MAX_MS } from '../../purchases/timing.ts'
 import type { PurchaseBody } from './bodies.ts'
 import type { SeenCart } from './cart.ts'
-import type * as operations from './operations/purchases.ts'
+import type * as operations from '../operations/purchases.ts'
 
 /** After the line, servers answer a purchase within 10 s, whether it is settled or not. */
 const PURCHASE_TIMEOUT_MS = 15_000

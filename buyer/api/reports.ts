@@ -3,7 +3,7 @@ import type { BodyOf } from '../../platform/http/operation.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import type * as operations from './operations/reports.ts'
+import type * as operations from '../operations/reports.ts'
 
 type GuestReport = BodyOf<typeof operations.reportItemAsGuest>
 

@@ -3,7 +3,7 @@ import type { PageBody } from '../../roles/api/bodies.ts'
 import type { ApiClient, ReadOptions } from '../../roles/api/http-client.ts'
 import type { ShopBody } from '../../roles/api/shops.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import type * as operations from './operations/shops.ts'
+import type * as operations from '../operations/shops.ts'
 
 type ShopsQuery = {
   /** Words of the name, or their beginnings. */

@@ -4,7 +4,7 @@ import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { ItemBody } from '../../roles/api/bodies.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import type * as operations from './operations/votes.ts'
+import type * as operations from '../operations/votes.ts'
 
 type Vote = BodyOf<typeof operations.giveFeedback>['vote']
 

@@ -7,7 +7,7 @@ import type { Groups } from '../../roles/server/groups.ts'
 import { recipientFields } from '../../roles/server/order-bodies.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
 import type { RememberedAddressBody } from '../api/delivery-bodies.ts'
-import * as operations from '../api/operations/orders.ts'
+import * as operations from '../operations/orders.ts'
 import type { BuyerOptions } from './options.ts'
 
 export function addAddresses(api: Api, options: BuyerOptions): void {

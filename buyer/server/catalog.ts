@@ -14,7 +14,7 @@ import { shippingBody } from '../../roles/server/shipping-body.ts'
 import type { Sessions } from '../../roles/server/sessions.ts'
 import { etagOf, itemBody, ratingBody } from '../../roles/server/wire.ts'
 import type { Call } from '../../roles/server/writes.ts'
-import * as operations from '../api/operations/catalog.ts'
+import * as operations from '../operations/catalog.ts'
 import type { CatalogueApi, Renewable } from './browsing/catalogue-api.ts'
 import type { BuyerOptions } from './options.ts'
 

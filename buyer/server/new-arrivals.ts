@@ -2,7 +2,7 @@
 import type { Item__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
-import * as operations from '../api/operations/catalog.ts'
+import * as operations from '../operations/catalog.ts'
 import { browse } from './catalog.ts'
 import type { BuyerOptions } from './options.ts'
 import { foundItemBody } from './search.ts'

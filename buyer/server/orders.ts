@@ -1,6 +1,6 @@
 /** Handles the operations with which buyers follow, cancel and return their orders. */
 import type { Api } from '../../platform/http/api.ts'
-import { listOrders } from '../../roles/api/operations/orders.ts'
+import { listOrders } from '../../roles/operations/orders.ts'
 import {
   addOrders,
   filterFields,
@@ -9,7 +9,7 @@ import {
   replyWithOrders,
 } from '../../roles/server/orders.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
-import * as operations from '../api/operations/orders.ts'
+import * as operations from '../operations/orders.ts'
 import type { BuyerOptions } from './options.ts'
 
 export function addBuyerOrders(api: Api, given: BuyerOptions): void {

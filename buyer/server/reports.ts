@@ -4,7 +4,7 @@ import type { Api } from '../../platform/http/api.ts'
 import { AttemptCounter } from '../../roles/server/attempt-limits.ts'
 import { writeOnce } from '../../roles/server/groups.ts'
 import { keyOf, writeInSession } from '../../roles/server/writes.ts'
-import * as operations from '../api/operations/reports.ts'
+import * as operations from '../operations/reports.ts'
 import { itemNotFound } from './catalog.ts'
 import type { BuyerOptions } from './options.ts'
 

@@ -5,7 +5,7 @@ import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import type { RouteInput } from '../../platform/http/route.ts'
 import { conditions, given, itemBody, moneyOf, pageBody } from '../../roles/server/wire.ts'
 import type { FoundItemBody } from '../api/bodies.ts'
-import * as operations from '../api/operations/catalog.ts'
+import * as operations from '../operations/catalog.ts'
 import { browse } from './catalog.ts'
 import type { BuyerOptions } from './options.ts'
 

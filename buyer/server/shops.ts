@@ -10,7 +10,7 @@ import type { ShopBody } from '../../roles/api/shops.ts'
 import type { Customers, Groups } from '../../roles/server/groups.ts'
 import { shopBody } from '../../roles/server/shops.ts'
 import { pageBody } from '../../roles/server/wire.ts'
-import * as operations from '../api/operations/shops.ts'
+import * as operations from '../operations/shops.ts'
 import { browse } from './catalog.ts'
 import type { BuyerOptions } from './options.ts'
 

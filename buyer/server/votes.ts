@@ -3,7 +3,7 @@ import { assert } from '../../common/assert.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { itemBody } from '../../roles/server/wire.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
-import * as operations from '../api/operations/votes.ts'
+import * as operations from '../operations/votes.ts'
 import type { BuyerOptions } from './options.ts'
 
 export function addVoteOperations(api: Api, options: BuyerOptions): void {

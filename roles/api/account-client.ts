@@ -12,10 +12,10 @@ import type {
   SessionsEndedBody,
 } from './bodies.ts'
 import type { ApiClient, ReadOptions } from './http-client.ts'
-import type * as accounts from './operations/accounts.ts'
-import type * as codes from './operations/email-codes.ts'
-import type * as email from './operations/email.ts'
-import type * as marketplace from './operations/marketplace.ts'
+import type * as accounts from '../operations/accounts.ts'
+import type * as codes from '../operations/email-codes.ts'
+import type * as email from '../operations/email.ts'
+import type * as marketplace from '../operations/marketplace.ts'
 import { typedCalls } from './typed-calls.ts'
 
 /** Hashing a password takes time, especially when many people log in at once. */

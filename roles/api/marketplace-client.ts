@@ -1,7 +1,7 @@
 /** The methods of both roles' clients that show what the marketplace says about itself. */
 import type { ApiClient, ReadOptions } from './http-client.ts'
 import type { LegalPageBody, MarketplaceBody } from './marketplace-bodies.ts'
-import type * as operations from './operations/marketplace.ts'
+import type * as operations from '../operations/marketplace.ts'
 import { typedCalls } from './typed-calls.ts'
 
 export type MarketplaceClient = {

@@ -1,6 +1,6 @@
 // test/rest/type-tests.ts has what the type checker must refuse.
 import { expect, it, vi } from 'vitest'
-import type * as operations from './operations/orders.ts'
+import type * as operations from '../operations/orders.ts'
 import { typedCalls } from './typed-calls.ts'
 
 it('a call fills in its path and its query, keeps its options, and resolves with the body', async () => {

@@ -1,7 +1,7 @@
 /** `GET /v1/categories`, for both roles: what the numbers of categories mean. */
 import { AppError } from '../../common/errors.ts'
 import type { Api } from '../../platform/http/api.ts'
-import * as operations from '../api/operations/marketplace.ts'
+import * as operations from '../operations/marketplace.ts'
 import { type CurrentSettings, type KeptSettings, SETTINGS_READ_MS } from './settings.ts'
 
 export function addCategories(api: Api, settings: KeptSettings): void {

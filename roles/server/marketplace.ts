@@ -3,7 +3,7 @@
  * pages.
  */
 import type { Api } from '../../platform/http/api.ts'
-import * as operations from '../api/operations/marketplace.ts'
+import * as operations from '../operations/marketplace.ts'
 import type { Groups } from './groups.ts'
 import type { KeptSettings } from './settings.ts'
 

@@ -6,7 +6,7 @@ import type { Order__Output, OrderList__Output, OrderReply__Output } from '../..
 import type { Api } from '../../platform/http/api.ts'
 import type { Reply } from '../../platform/http/operation.ts'
 import type { PageBody } from '../api/bodies.ts'
-import * as operations from '../api/operations/orders.ts'
+import * as operations from '../operations/orders.ts'
 import type { orderFilters } from '../api/order-fields.ts'
 import type { OrderBody } from '../api/orders.ts'
 import { type Hidden, nothingHidden, readHidden } from './accounts/hidden.ts'

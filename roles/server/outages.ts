@@ -4,7 +4,7 @@
 import { isOutage } from '../../common/errors.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { shared } from '../../platform/http/probes.ts'
-import * as operations from '../api/operations/marketplace.ts'
+import * as operations from '../operations/marketplace.ts'
 import type { GroupReads } from './readiness.ts'
 
 /** Enough to learn of an outage from the replicas, even if the first one asked is silent. */

@@ -7,7 +7,7 @@ import type { HostPort } from '../../common/host-port.ts'
 import { type PaymentMode, paymentModes } from '../../common/payment-state.ts'
 import { readCredentials } from '../../platform/config.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
-import { showMarketplace } from '../api/operations/marketplace.ts'
+import { showMarketplace } from '../operations/marketplace.ts'
 import type { ShopConfig } from '../config.ts'
 import { originAt } from './site/site.ts'
 

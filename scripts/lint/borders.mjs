@@ -81,7 +81,7 @@ export const mayImport = {
     'purchases',
   ],
   portals: [...base, ...databases, 'roles'],
-  'seller/till': [...base, 'roles', 'seller/api/operations'],
+  'seller/till': [...base, 'roles', 'seller/operations'],
   office: [
     ...base,
     ...databases,

@@ -3,7 +3,7 @@ import type { QueryOf } from '../../platform/http/operation.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { ChangePageBody } from './change-bodies.ts'
-import type * as operations from './operations/changes.ts'
+import type * as operations from '../operations/changes.ts'
 
 /** `wait`: up to two seconds, if there is nothing new. */
 export type ChangesQuery = Omit<QueryOf<typeof operations.listChanges>, 'wait'> & {

@@ -9,9 +9,9 @@ import type { ApiAnswer, ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { BatchResult, CatalogueItem, EditResult } from './bodies.ts'
 import type { BatchEdit, ItemEdit, ItemRequest } from './item-requests.ts'
-import type * as batches from './operations/batches.ts'
-import type * as holidays from './operations/holiday.ts'
-import type * as operations from './operations/items.ts'
+import type * as batches from '../operations/batches.ts'
+import type * as holidays from '../operations/holiday.ts'
+import type * as operations from '../operations/items.ts'
 
 /**
  * `ifMatch`: the ETag of the version to change. VERSION_MISMATCH if the item has changed since.

@@ -12,7 +12,7 @@ import type {
   LegalDetailsBody,
   SellerPayoutBody,
 } from './money-bodies.ts'
-import type * as operations from './operations/money.ts'
+import type * as operations from '../operations/money.ts'
 import { type ByteStream, readStatement, wholeStatement } from './statement.ts'
 
 /** `number`: an IBAN, or the number at its bank. Spaces and hyphens do not count. */

@@ -7,7 +7,7 @@ import type { ApiClient } from '../../roles/api/http-client.ts'
 import { orderMethods } from '../../roles/api/order-client.ts'
 import type { OrderBody, ShippingTermsBody } from '../../roles/api/orders.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import type * as operations from './operations/orders.ts'
+import type * as operations from '../operations/orders.ts'
 
 export type SetupBody = operations.SetupBody
 /** `countries`: two-letter codes, or `*` for all that no other zone names. */

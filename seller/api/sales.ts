@@ -5,7 +5,7 @@ import type { PageBody, PageQuery, RatingBody, RefundBody } from '../../roles/ap
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { SaleBody } from './bodies.ts'
-import type * as operations from './operations/sales.ts'
+import type * as operations from '../operations/sales.ts'
 
 /** `restock`: the units go back on sale. */
 export type RefundRequest = BodyOf<typeof operations.refundSale>

@@ -3,7 +3,7 @@ import type { BodyOf } from '../../platform/http/operation.ts'
 import { DOWNLOAD_MAX_MS } from '../../roles/api/account-client.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import type * as operations from './operations/shipments.ts'
+import type * as operations from '../operations/shipments.ts'
 
 export type ShipmentResult = operations.ShipmentResult
 

@@ -5,7 +5,7 @@ import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import type { ShopBody } from '../../roles/api/shops.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import type * as operations from './operations/shop.ts'
+import type * as operations from '../operations/shop.ts'
 
 /** What is left out stays. An empty text removes a field. */
 export type ShopChange = BodyOf<typeof operations.changeShop>

@@ -11,7 +11,7 @@ import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { PageBody, PageQuery } from '../../roles/api/bodies.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import type * as operations from './operations/stores.ts'
+import type * as operations from '../operations/stores.ts'
 import type { StoreKeyBody, StoreSettings } from './store-bodies.ts'
 
 /** A number that is left out stays as it is. */

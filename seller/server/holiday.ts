@@ -3,7 +3,7 @@ import type { Api } from '../../platform/http/api.ts'
 import type { Reply } from '../../platform/http/operation.ts'
 import type { HolidayBody } from '../../roles/api/bodies.ts'
 import { beginWrite, type Call } from '../../roles/server/writes.ts'
-import * as operations from '../api/operations/holiday.ts'
+import * as operations from '../operations/holiday.ts'
 import type { SellerOptions } from './options.ts'
 
 export function addHoliday(api: Api, options: SellerOptions): void {

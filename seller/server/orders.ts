@@ -17,7 +17,7 @@ import {
 import { inMinorUnits } from '../../roles/server/refunds.ts'
 import { pageBody } from '../../roles/server/wire.ts'
 import { beginWrite, sessionOf } from '../../roles/server/writes.ts'
-import * as operations from '../api/operations/orders.ts'
+import * as operations from '../operations/orders.ts'
 import { findByName } from './find-by-name.ts'
 import type { SellerOptions } from './options.ts'
 

@@ -14,7 +14,7 @@ import { type WriteContext, writeContext } from '../../roles/server/groups.ts'
 import { moneyOf, pageBody, ratingBody, refundBody, timeOf } from '../../roles/server/wire.ts'
 import { keyOf } from '../../roles/server/writes.ts'
 import type { SaleBody } from '../api/bodies.ts'
-import * as operations from '../api/operations/sales.ts'
+import * as operations from '../operations/sales.ts'
 import type { SellerOptions } from './options.ts'
 import { refundSale } from './sale-refund.ts'
 

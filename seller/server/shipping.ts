@@ -5,7 +5,7 @@ import { setupSteps } from '../../common/office/settings.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { shippingBody } from '../../roles/server/shipping-body.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
-import * as operations from '../api/operations/orders.ts'
+import * as operations from '../operations/orders.ts'
 import type { SellerOptions } from './options.ts'
 
 export function addShipping(api: Api, options: SellerOptions): void {

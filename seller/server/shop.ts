@@ -9,7 +9,7 @@ import type { WriteContext } from '../../roles/server/groups.ts'
 import { readWholeShop, shopBody } from '../../roles/server/shops.ts'
 import { given } from '../../roles/server/wire.ts'
 import { afterWrite, beginWrite, type Call, sessionOf } from '../../roles/server/writes.ts'
-import * as operations from '../api/operations/shop.ts'
+import * as operations from '../operations/shop.ts'
 import { readLogo } from '../pictures/read.ts'
 import type { SellerOptions } from './options.ts'
 

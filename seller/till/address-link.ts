@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import type * as operations from '../api/operations/tills.ts'
+import type * as operations from '../operations/tills.ts'
 import type { Journal } from './journal.ts'
 
 /** For so long after it was asked for, commands wait for an address. */

@@ -4,17 +4,17 @@
  */
 import { expectTypeOf } from 'vitest'
 import { z } from 'zod'
-import * as cart from '../../buyer/api/operations/cart.ts'
+import * as cart from '../../buyer/operations/cart.ts'
 import type { OfficeClient } from '../../office/api/client.ts'
 import { operationsOf } from '../../office/work/define.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { type AnswerOf, defineOperation } from '../../platform/http/operation.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
-import type * as shared from '../../roles/api/operations/orders.ts'
+import type * as shared from '../../roles/operations/orders.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import * as orders from '../../seller/api/operations/orders.ts'
-import { endOrder } from '../../seller/api/operations/stores.ts'
+import * as orders from '../../seller/operations/orders.ts'
+import { endOrder } from '../../seller/operations/stores.ts'
 
 export function declarations() {
   const show = { method: 'get', id: 'show', tag: 'Tests', summary: 'Show', replies: {} } as const

@@ -8,7 +8,7 @@ import type { BodyOf, Reply } from '../../../platform/http/operation.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import type * as bodies from '../../api/account-bodies.ts'
 import type { RoleOptions } from '../process.ts'
-import * as operations from '../../api/operations/email.ts'
+import * as operations from '../../operations/email.ts'
 import { type AccountOptions, type Call, writeWithPassword } from './password-check.ts'
 
 export function addEmailOperations(api: Api, options: AccountOptions): void {

@@ -7,7 +7,7 @@ import { usernameKey } from '../../../common/unicode.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import type { AccountRequest } from '../../api/account-client.ts'
-import * as operations from '../../api/operations/accounts.ts'
+import * as operations from '../../operations/accounts.ts'
 import {
   AttemptCounter,
   type Attempts,

@@ -7,7 +7,7 @@ import { givenFields, parse } from '../../../platform/http/route.ts'
 import { beginWrite } from '../../../roles/server/writes.ts'
 import type { BatchResult, EditResult } from '../../api/bodies.ts'
 import { batchEdit, itemRequest } from '../../api/item-requests.ts'
-import * as operations from '../../api/operations/batches.ts'
+import * as operations from '../../operations/batches.ts'
 import type { SellerOptions } from '../options.ts'
 import { editMessage, newItemMessage } from './messages.ts'
 

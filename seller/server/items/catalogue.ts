@@ -8,7 +8,7 @@ import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { given, ownItemBody, pageBody } from '../../../roles/server/wire.ts'
 import type { CatalogueItem } from '../../api/bodies.ts'
-import * as operations from '../../api/operations/items.ts'
+import * as operations from '../../operations/items.ts'
 import type { SellerOptions } from '../options.ts'
 
 export function addCatalogue(api: Api, { groups, sessions, config }: SellerOptions): void {

@@ -4,7 +4,7 @@ import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { etagOf, given, ownItemBody, pageBody } from '../../../roles/server/wire.ts'
 import { beginWrite } from '../../../roles/server/writes.ts'
-import * as operations from '../../api/operations/items.ts'
+import * as operations from '../../operations/items.ts'
 import type { SellerOptions } from '../options.ts'
 import { itemReply, newItemMessage, refuseField } from './messages.ts'
 

@@ -8,7 +8,7 @@ import {
   writeWithPassword,
 } from '../../../roles/server/accounts/password-check.ts'
 import { beginWrite, type Call } from '../../../roles/server/writes.ts'
-import * as operations from '../../api/operations/money.ts'
+import * as operations from '../../operations/money.ts'
 import { bankBody, legalBody, legalMessage } from './messages.ts'
 
 export function addMoneyDetails(api: Api, options: AccountOptions): void {

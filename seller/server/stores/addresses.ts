@@ -7,7 +7,7 @@ import type { TillNote } from '../../../common/stores.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { noteFields, recipientFields } from '../../../roles/server/order-bodies.ts'
 import { bearerToken, tokenHash } from '../../../roles/server/sessions.ts'
-import * as operations from '../../api/operations/tills.ts'
+import * as operations from '../../operations/tills.ts'
 import type { SellerOptions } from '../options.ts'
 
 export function addAddresses(api: Api, { groups: { products, customers } }: SellerOptions): void {

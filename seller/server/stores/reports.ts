@@ -16,7 +16,7 @@ import { getWholeUpdate } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import type { Products } from '../../../roles/server/groups.ts'
 import { bearerToken, tokenHash } from '../../../roles/server/sessions.ts'
-import * as operations from '../../api/operations/tills.ts'
+import * as operations from '../../operations/tills.ts'
 import type { SellerOptions } from '../options.ts'
 
 export function addReports(api: Api, { groups }: SellerOptions): void {

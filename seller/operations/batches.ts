@@ -1,12 +1,12 @@
 /** The REST operations for many items at once. */
 import { z } from 'zod'
-import { percentRule } from '../../../common/price-change.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import { batchLimits } from '../../../roles/api/batch-limits.ts'
-import { fromZero } from '../../../roles/api/bodies.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { batchResult, editResult } from '../bodies.ts'
-import type { BatchEdit, ItemRequest } from '../item-requests.ts'
+import { percentRule } from '../../common/price-change.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import { batchLimits } from '../../roles/api/batch-limits.ts'
+import { fromZero } from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
+import { batchResult, editResult } from '../api/bodies.ts'
+import type { BatchEdit, ItemRequest } from '../api/item-requests.ts'
 
 const sizeLimit = `${batchLimits.items} items in at most ${batchLimits.bytes / 1024} KiB`
 

@@ -1,19 +1,19 @@
 /** The REST operations with which a seller describes the shop to the public. */
 import { z } from 'zod'
-import { tidyParagraphs } from '../../../common/item-details.ts'
+import { tidyParagraphs } from '../../common/item-details.ts'
 import {
   DISPATCH_DAYS_MAX,
   isPhone,
   SHOP_LOGO_MAX_BYTES,
   shopTextLimits,
-} from '../../../common/shops.ts'
-import { textProblem } from '../../../common/unicode.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import { orNull } from '../../../roles/api/bodies.ts'
-import { emailProblem, tidyEmail } from '../../../roles/api/email-address.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { formText } from '../../../roles/api/order-fields.ts'
-import { shop } from '../../../roles/api/shops.ts'
+} from '../../common/shops.ts'
+import { textProblem } from '../../common/unicode.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import { orNull } from '../../roles/api/bodies.ts'
+import { emailProblem, tidyEmail } from '../../roles/api/email-address.ts'
+import * as field from '../../roles/api/fields.ts'
+import { formText } from '../../roles/api/order-fields.ts'
+import { shop } from '../../roles/api/shops.ts'
 import { pictureUpload } from './items.ts'
 
 const paragraphs = (max: number, example: string) =>

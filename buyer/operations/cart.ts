@@ -1,11 +1,11 @@
 /** The REST operations for the cart and its delivery. */
 import { z } from 'zod'
-import { recipientLimits } from '../../../common/orders/address.ts'
-import { shippingLimits } from '../../../common/orders/shipping.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { address, optionalFormText } from '../../../roles/api/order-fields.ts'
-import { cart, cartVersion } from '../bodies.ts'
+import { recipientLimits } from '../../common/orders/address.ts'
+import { shippingLimits } from '../../common/orders/shipping.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as field from '../../roles/api/fields.ts'
+import { address, optionalFormText } from '../../roles/api/order-fields.ts'
+import { cart, cartVersion } from '../api/bodies.ts'
 
 const replies = { 200: { description: 'The cart as it is now', schema: cart } }
 

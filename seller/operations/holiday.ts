@@ -1,9 +1,9 @@
 /** The REST operations with which a seller takes the whole shop off sale, and brings it back. */
 import { z } from 'zod'
-import { HOLIDAY_NOTE_LENGTH_MAX } from '../../../common/listings.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import { holiday, orNull } from '../../../roles/api/bodies.ts'
-import { optionalFormText } from '../../../roles/api/order-fields.ts'
+import { HOLIDAY_NOTE_LENGTH_MAX } from '../../common/listings.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import { holiday, orNull } from '../../roles/api/bodies.ts'
+import { optionalFormText } from '../../roles/api/order-fields.ts'
 
 const ofHoliday = {
   path: '/v1/holiday',

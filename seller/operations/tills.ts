@@ -1,9 +1,9 @@
 /** The REST operations for tills. They need the key of a store, and no session. */
 import { z } from 'zod'
-import { reportIdPattern, storeLimits, TILL_HEADER } from '../../../common/stores.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { tillAddress, tillAnswer, tillNote, tillRequest } from '../store-bodies.ts'
+import { reportIdPattern, storeLimits, TILL_HEADER } from '../../common/stores.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as field from '../../roles/api/fields.ts'
+import { tillAddress, tillAnswer, tillNote, tillRequest } from '../api/store-bodies.ts'
 
 const aboutReports = `Send the key of the store as \`Authorization: Bearer …\`.
 

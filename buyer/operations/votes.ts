@@ -1,8 +1,8 @@
 /** The REST operations for voting on items that one has bought. */
 import { z } from 'zod'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as bodies from '../../../roles/api/bodies.ts'
-import * as field from '../../../roles/api/fields.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as bodies from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
 
 export const giveFeedback = defineOperation({
   method: 'post',

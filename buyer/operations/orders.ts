@@ -1,16 +1,16 @@
 /** The REST operations for a buyer's returns, withdrawals and addresses. */
 import { z } from 'zod'
-import { orderLimits } from '../../../common/orders/orders.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as field from '../../../roles/api/fields.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as field from '../../roles/api/fields.ts'
 import {
   orderParams,
   orderUnits,
   formText,
   optionalFormText,
-} from '../../../roles/api/order-fields.ts'
-import { order } from '../../../roles/api/orders.ts'
-import { rememberedAddress } from '../delivery-bodies.ts'
+} from '../../roles/api/order-fields.ts'
+import { order } from '../../roles/api/orders.ts'
+import { rememberedAddress } from '../api/delivery-bodies.ts'
 
 export const requestReturn = defineOperation({
   method: 'post',

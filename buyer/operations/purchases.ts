@@ -1,16 +1,16 @@
 /** The REST operations for buying the cart, and for purchases. */
 import { z } from 'zod'
-import { recipientLimits } from '../../../common/orders/address.ts'
-import { ALL_NOTES_LENGTH_MAX, notesProblem } from '../../../common/orders/buyer-details.ts'
-import { orderLimits } from '../../../common/orders/orders.ts'
-import type { PaymentProvider } from '../../../common/payment-state.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import { fromZero, page } from '../../../roles/api/bodies.ts'
-import { emailAddress } from '../../../roles/api/email-address.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { formText } from '../../../roles/api/order-fields.ts'
-import * as bodies from '../bodies.ts'
-import { paymentCard } from '../payment-card.ts'
+import { recipientLimits } from '../../common/orders/address.ts'
+import { ALL_NOTES_LENGTH_MAX, notesProblem } from '../../common/orders/buyer-details.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
+import type { PaymentProvider } from '../../common/payment-state.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import { fromZero, page } from '../../roles/api/bodies.ts'
+import { emailAddress } from '../../roles/api/email-address.ts'
+import * as field from '../../roles/api/fields.ts'
+import { formText } from '../../roles/api/order-fields.ts'
+import * as bodies from '../api/bodies.ts'
+import { paymentCard } from '../api/payment-card.ts'
 
 /** A client that was written for cards must be told, not ignored. `where`: the buyer pays. */
 const noCard = (where: string) =>

@@ -1,10 +1,10 @@
 /** The REST operations with which buyers and guests report an item to the operator. */
 import { z } from 'zod'
-import { REASON_LENGTH_MAX } from '../../../common/office/standing.ts'
-import { recipientLimits } from '../../../common/orders/address.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import { emailAddress } from '../../../roles/api/email-address.ts'
-import * as field from '../../../roles/api/fields.ts'
+import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
+import { recipientLimits } from '../../common/orders/address.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import { emailAddress } from '../../roles/api/email-address.ts'
+import * as field from '../../roles/api/fields.ts'
 
 const reason = field
   .text(1, REASON_LENGTH_MAX)

@@ -1,13 +1,13 @@
 /** The REST operations for a seller's ledger, payouts, bank account and legal details. */
 import { z } from 'zod'
-import { BANK_CHANGE_WAIT_DAYS } from '../../../common/ledger/payouts.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import { orNull, page } from '../../../roles/api/bodies.ts'
-import * as field from '../../../roles/api/fields.ts'
-import * as bodies from '../money-bodies.ts'
-import { bankAccount, legalDetails } from '../money-bodies.ts'
-import { month, year } from '../money-fields.ts'
-import { days, newBankAccount, newLegalDetails } from '../money-requests.ts'
+import { BANK_CHANGE_WAIT_DAYS } from '../../common/ledger/payouts.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import { orNull, page } from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
+import * as bodies from '../api/money-bodies.ts'
+import { bankAccount, legalDetails } from '../api/money-bodies.ts'
+import { month, year } from '../api/money-fields.ts'
+import { days, newBankAccount, newLegalDetails } from '../api/money-requests.ts'
 
 const read = { method: 'get', tag: 'Money', session: true } as const
 

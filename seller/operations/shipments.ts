@@ -1,10 +1,10 @@
 /** The REST operations that ship many orders at once: from a list, or from a file. */
 import { z } from 'zod'
-import { orderLimits, shipmentFileLimits } from '../../../common/orders/orders.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import { fromOne } from '../../../roles/api/bodies.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { orderUnits } from '../../../roles/api/order-fields.ts'
+import { orderLimits, shipmentFileLimits } from '../../common/orders/orders.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import { fromOne } from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
+import { orderUnits } from '../../roles/api/order-fields.ts'
 import { tracking } from './orders.ts'
 
 const ofOrders = { tag: 'Orders', session: true } as const

@@ -1,11 +1,11 @@
 /** The REST operations for a seller's stores. */
 import { z, type ZodType } from 'zod'
-import { orderEndings } from '../../../common/stores.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import { page } from '../../../roles/api/bodies.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { flag, force } from '../../../roles/api/order-fields.ts'
-import * as bodies from '../store-bodies.ts'
+import { orderEndings } from '../../common/stores.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import { page } from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
+import { flag, force } from '../../roles/api/order-fields.ts'
+import * as bodies from '../api/store-bodies.ts'
 
 const write = { tag: 'Stores', session: true, idempotent: true } as const
 

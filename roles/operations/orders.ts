@@ -1,15 +1,15 @@
 /** The REST operations for orders that sellers and buyers have in common. */
-import { defineOperation } from '../../../platform/http/operation.ts'
-import { page } from '../bodies.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import { page } from '../api/bodies.ts'
 import {
   cancellation,
   orderFilters,
   orderParams,
   receiptPage,
   sellersCancellation,
-} from '../order-fields.ts'
-import { order } from '../orders.ts'
-import { receipt } from '../receipts.ts'
+} from '../api/order-fields.ts'
+import { order } from '../api/orders.ts'
+import { receipt } from '../api/receipts.ts'
 
 type Role = { readonly isBuyer: boolean }
 

@@ -1,11 +1,11 @@
 /** The REST operations for an account's e-mail address, and for the links that are sent to it. */
 import { z } from 'zod'
-import { FORMER_ADDRESS_DAYS, isEmail } from '../../../common/office/mail.ts'
-import { withPlainSpaces } from '../../../common/unicode.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as bodies from '../account-bodies.ts'
-import { emailAddress, tidyEmail } from '../email-address.ts'
-import * as field from '../fields.ts'
+import { FORMER_ADDRESS_DAYS, isEmail } from '../../common/office/mail.ts'
+import { withPlainSpaces } from '../../common/unicode.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as bodies from '../api/account-bodies.ts'
+import { emailAddress, tidyEmail } from '../api/email-address.ts'
+import * as field from '../api/fields.ts'
 import { tag } from './accounts.ts'
 
 const ownEmail = { path: '/v1/me/email', tag, session: true } as const

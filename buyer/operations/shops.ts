@@ -1,9 +1,9 @@
 /** The REST operations for finding and showing shops. */
 import { z } from 'zod'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as bodies from '../../../roles/api/bodies.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { shop } from '../../../roles/api/shops.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as bodies from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
+import { shop } from '../../roles/api/shops.ts'
 
 const wrongCount = { error: `must be given 1 to ${field.PAGE_LIMIT_MAX} times` }
 

@@ -1,8 +1,8 @@
 /** The REST operations for following a seller's items and sales. */
 import { z } from 'zod'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { changePage, eventStreamType } from '../change-bodies.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as field from '../../roles/api/fields.ts'
+import { changePage, eventStreamType } from '../api/change-bodies.ts'
 
 const description = `Without a cursor you get your items and sales as they are now, then every change.
 Apply them in order, store the \`cursor\`, and go on with it at any server.

@@ -1,10 +1,10 @@
 /** The REST operations for finding and showing items and their sellers. */
 import { z } from 'zod'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as bodies from '../../../roles/api/bodies.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { shippingTerms } from '../../../roles/api/orders.ts'
-import { foundItem, sellerRating, sorts } from '../bodies.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as bodies from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
+import { shippingTerms } from '../../roles/api/orders.ts'
+import { foundItem, sellerRating, sorts } from '../api/bodies.ts'
 
 const searchQuery = z
   .strictObject({

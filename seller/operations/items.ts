@@ -1,12 +1,12 @@
 /** The REST operations for a seller's items, one at a time. */
 import { z } from 'zod'
-import { PICTURES_MAX, SEARCH_LENGTH_MAX } from '../../../common/listings.ts'
-import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as bodies from '../../../roles/api/bodies.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { catalogueItem } from '../bodies.ts'
-import { type ItemRules, itemEdit, itemRequest } from '../item-requests.ts'
+import { PICTURES_MAX, SEARCH_LENGTH_MAX } from '../../common/listings.ts'
+import { PICTURE_MAX_BYTES } from '../../common/pictures.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as bodies from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
+import { catalogueItem } from '../api/bodies.ts'
+import { type ItemRules, itemEdit, itemRequest } from '../api/item-requests.ts'
 
 export function createItem(rules: ItemRules) {
   return defineOperation({

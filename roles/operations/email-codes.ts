@@ -1,11 +1,11 @@
 /** The REST operations with which a buyer proves an email address by a code. */
 import { z, type ZodType } from 'zod'
-import { CODE_DIGITS, CODE_LASTS_MS, CODE_TRIES_MAX } from '../../../common/email-codes.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as bodies from '../account-bodies.ts'
-import { type AccountBody, session } from '../bodies.ts'
-import { emailAddress } from '../email-address.ts'
-import * as field from '../fields.ts'
+import { CODE_DIGITS, CODE_LASTS_MS, CODE_TRIES_MAX } from '../../common/email-codes.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as bodies from '../api/account-bodies.ts'
+import { type AccountBody, session } from '../api/bodies.ts'
+import { emailAddress } from '../api/email-address.ts'
+import * as field from '../api/fields.ts'
 import { stayLoggedIn, tag } from './accounts.ts'
 import { token } from './email.ts'
 

@@ -1,10 +1,10 @@
 /** The REST operations for sales, their refunds, and the seller's rating. */
 import { z } from 'zod'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as bodies from '../../../roles/api/bodies.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { unitSource } from '../../../roles/api/order-fields.ts'
-import { sale } from '../bodies.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as bodies from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
+import { unitSource } from '../../roles/api/order-fields.ts'
+import { sale } from '../api/bodies.ts'
 
 export const listSales = defineOperation({
   method: 'get',

@@ -1,12 +1,12 @@
 /** The REST operations for accounts and sessions, which both roles have. */
 import { z, type ZodType } from 'zod'
-import { EMAIL_LENGTH_MAX, isEmail } from '../../../common/office/mail.ts'
-import { usernameKey, withPlainSpaces } from '../../../common/unicode.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as bodies from '../account-bodies.ts'
-import { type AccountBody, listedSession, page, session, sessionsEnded } from '../bodies.ts'
-import { tidyEmail } from '../email-address.ts'
-import * as field from '../fields.ts'
+import { EMAIL_LENGTH_MAX, isEmail } from '../../common/office/mail.ts'
+import { usernameKey, withPlainSpaces } from '../../common/unicode.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as bodies from '../api/account-bodies.ts'
+import { type AccountBody, listedSession, page, session, sessionsEnded } from '../api/bodies.ts'
+import { tidyEmail } from '../api/email-address.ts'
+import * as field from '../api/fields.ts'
 
 export const tag = 'Accounts and sessions'
 

@@ -1,9 +1,9 @@
 /** The REST operations for what the marketplace says about itself, to both roles. */
 import { z } from 'zod'
-import { slugPattern } from '../../../common/office/settings.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import { category } from '../bodies.ts'
-import { legalPage, marketplace, outages } from '../marketplace-bodies.ts'
+import { slugPattern } from '../../common/office/settings.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import { category } from '../api/bodies.ts'
+import { legalPage, marketplace, outages } from '../api/marketplace-bodies.ts'
 
 export const listCategories = defineOperation({
   method: 'get',

@@ -1,11 +1,11 @@
 /** The REST operations for a seller's shipping terms, shipments, returns and refunds. */
 import { z } from 'zod'
-import { setupSteps } from '../../../common/office/settings.ts'
-import { recipientLimits } from '../../../common/orders/address.ts'
-import { orderLimits } from '../../../common/orders/orders.ts'
-import { defineOperation } from '../../../platform/http/operation.ts'
-import * as field from '../../../roles/api/fields.ts'
-import { listOrders } from '../../../roles/api/operations/orders.ts'
+import { setupSteps } from '../../common/office/settings.ts'
+import { recipientLimits } from '../../common/orders/address.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
+import { defineOperation } from '../../platform/http/operation.ts'
+import * as field from '../../roles/api/fields.ts'
+import { listOrders } from '../../roles/operations/orders.ts'
 import {
   formText,
   orderFilters,
@@ -15,9 +15,9 @@ import {
   refundOfOrder,
   refundOfReturn,
   refundsOnlyIfRefunded,
-} from '../../../roles/api/order-fields.ts'
-import { order, shippingTerms } from '../../../roles/api/orders.ts'
-import { newTerms } from '../shipping-fields.ts'
+} from '../../roles/api/order-fields.ts'
+import { order, shippingTerms } from '../../roles/api/orders.ts'
+import { newTerms } from '../api/shipping-fields.ts'
 
 const write = { tag: 'Orders', session: true, idempotent: true } as const
 
