@@ -4,16 +4,17 @@ import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { CartBody, OtherPurchaseBody } from './bodies.ts'
-import type * as operations from '../operations/cart.ts'
+import type * as cart from '../operations/cart.ts'
+import type * as delivery from '../operations/delivery.ts'
 
 /** A new address or a remembered one, stores for pickup, or both. */
-export type DeliveryRequest = BodyOf<typeof operations.setDelivery>
+export type DeliveryRequest = BodyOf<typeof delivery.setDelivery>
 
 /** The cart that the buyer has seen: any answer of the cart's operations. */
 export type SeenCart = Pick<CartBody, 'version' | 'pricesVersion'>
 
 export function cartMethods(api: ApiClient) {
-  const { call } = typedCalls<typeof operations>(api)
+  const { call } = typedCalls<typeof cart | typeof delivery>(api)
   return {
     cart: (): Promise<CartBody> => call('GET /v1/cart'),
     /** OUT_OF_STOCK when the line would have more units than are for sale. */

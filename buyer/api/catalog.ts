@@ -5,19 +5,19 @@ import type { ApiClient, ReadOptions } from '../../roles/api/http-client.ts'
 import type { ShippingTermsBody } from '../../roles/api/orders.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { FoundItemBody, SellerRatingBody } from './bodies.ts'
-import type * as operations from '../operations/catalog.ts'
+import type * as catalog from '../operations/catalog.ts'
+import type * as search from '../operations/search.ts'
 
-type Found = PageBody<FoundItemBody> &
-  Omit<AnswerOf<typeof operations.searchItems>, 'items' | 'next'>
+type Found = PageBody<FoundItemBody> & Omit<AnswerOf<typeof search.searchItems>, 'items' | 'next'>
 
-type Search = QueryOf<typeof operations.searchItems>
+type Search = QueryOf<typeof search.searchItems>
 
 export type SearchQuery = Omit<Search, 'keyword' | 'cursor'> & {
   readonly keywords?: Search['keyword']
 }
 
 export function catalogMethods(api: ApiClient) {
-  const { call } = typedCalls<typeof operations>(api)
+  const { call } = typedCalls<typeof search | typeof catalog>(api)
   return {
     search: ({ keywords, ...query }: SearchQuery = {}, options?: ReadOptions): Promise<Found> =>
       call('GET /v1/items', { query: { ...query, keyword: keywords }, ...options }),

@@ -6,13 +6,14 @@ import { orderMethods } from '../../roles/api/order-client.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { RememberedAddressBody } from './delivery-bodies.ts'
-import type * as operations from '../operations/orders.ts'
+import type * as addresses from '../operations/addresses.ts'
+import type * as orders from '../operations/orders.ts'
 
 /** Without `lines`: all that was shipped. */
-export type ReturnRequest = BodyOf<typeof operations.requestReturn>
+export type ReturnRequest = BodyOf<typeof orders.requestReturn>
 
 export function buyerOrderMethods(api: ApiClient) {
-  const { call } = typedCalls<typeof operations>(api)
+  const { call } = typedCalls<typeof orders | typeof addresses>(api)
   return {
     ...orderMethods(api),
     /** ORDER_NOT_FOUND, NOT_RETURNABLE */
@@ -21,14 +22,14 @@ export function buyerOrderMethods(api: ApiClient) {
     /** Without `lines`: all that is not exempt. ORDER_NOT_FOUND, NOT_RETURNABLE, QUANTITY_LIMIT */
     withdrawFromOrder: (
       id: number,
-      body: BodyOf<typeof operations.withdrawFromOrder> = {},
+      body: BodyOf<typeof orders.withdrawFromOrder> = {},
       options?: WriteOptions,
     ): Promise<OrderBody> =>
       call('POST /v1/orders/{id}/withdrawals', { params: { id }, body, ...options }),
     /** ORDER_NOT_FOUND, NOT_RETURNABLE */
     changeReturn(
       { orderId, number }: { readonly orderId: number; readonly number: number },
-      body: BodyOf<typeof operations.changeReturn>,
+      body: BodyOf<typeof orders.changeReturn>,
       options?: WriteOptions,
     ): Promise<OrderBody> {
       const params = { id: orderId, number }

@@ -12,7 +12,8 @@ import { typedCalls } from '../../roles/api/typed-calls.ts'
 import { LINE_WAIT_MAX_MS } from '../../purchases/timing.ts'
 import type { PurchaseBody } from './bodies.ts'
 import type { SeenCart } from './cart.ts'
-import type * as operations from '../operations/purchases.ts'
+import type * as buy from '../operations/buy.ts'
+import type * as purchases from '../operations/purchases.ts'
 
 /** After the line, servers answer a purchase within 10 s, whether it is settled or not. */
 const PURCHASE_TIMEOUT_MS = 15_000
@@ -46,7 +47,7 @@ type BuyOptions = StartOptions & {
 export type GivenCard = Card | 'at pickup' | undefined
 
 export function purchaseMethods(api: ApiClient) {
-  const { call } = typedCalls<typeof operations>(api)
+  const { call } = typedCalls<typeof buy | typeof purchases>(api)
   return {
     /**
      * Buys the whole cart and waits for the outcome. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED,
@@ -89,7 +90,7 @@ async function startPurchase(
   options: StartOptions = {},
 ): Promise<PurchaseBody> {
   const { inAdditionTo = [], note, notes = [], email, collector } = options
-  return await typedCalls<typeof operations>(api).call('POST /v1/purchases', {
+  return await typedCalls<typeof buy | typeof purchases>(api).call('POST /v1/purchases', {
     body: {
       ...(card === 'at pickup' ? { payAtPickup: true } : { card }),
       cartVersion,
@@ -112,7 +113,7 @@ async function settledPurchase(
   onUnpaid: BuyOptions['onUnpaid'],
 ): Promise<PurchaseBody> {
   const { id: purchaseId } = started
-  const { call } = typedCalls<typeof operations>(api)
+  const { call } = typedCalls<typeof buy | typeof purchases>(api)
   const request = {
     params: { id: purchaseId },
     headers: WAIT,

@@ -1,21 +1,14 @@
 /** The download of all that the marketplace keeps about a buyer. */
 import { z } from 'zod'
 import type { Order__Output } from '../../db-products/api.ts'
-import type { Api } from '../../platform/http/api.ts'
 import { fromOne, itemId, money, time } from '../../roles/api/bodies.ts'
 import { type OrderBody, order } from '../../roles/api/orders.ts'
-import {
-  addDownload,
-  listPart,
-  type Part,
-  pagedEntries,
-  type Reader,
-} from '../../roles/server/accounts/download.ts'
+import { listPart, type Parts, pagedEntries } from '../../roles/server/accounts/download.ts'
+import type { Reader } from '../../roles/server/accounts/file-sender.ts'
 import { HIDDEN_WORDS, readHidden } from '../../roles/server/accounts/hidden.ts'
-import type { AccountView } from '../../roles/server/accounts/begin-session.ts'
 import { readVisibleOrderBodies } from '../../roles/server/order-bodies.ts'
 import { moneyOf, timeOf } from '../../roles/server/wire.ts'
-import { buyer, purchase } from '../api/bodies.ts'
+import { purchase } from '../api/bodies.ts'
 import { rememberedAddress } from '../api/delivery-bodies.ts'
 import { purchaseOf } from '../../purchases/groups/records.ts'
 import { rememberedBodies } from './addresses.ts'
@@ -34,12 +27,11 @@ const purchaseWithAddress = z.object({
     .meta({ description: 'Where it came from; of IPv6, the network.', examples: ['203.0.113.7'] }),
 })
 
-export function addMyData(api: Api, options: BuyerOptions, body: AccountView['body']): void {
-  const view = { body, schema: buyer }
-  addDownload(api, options, view, { ...partsInCustomers(options), ...partsInProducts(options) })
+export function dataParts(options: BuyerOptions): Parts {
+  return { ...partsInCustomers(options), ...partsInProducts(options) }
 }
 
-function partsInCustomers({ groups: { customers } }: BuyerOptions): Record<string, Part> {
+function partsInCustomers({ groups: { customers } }: BuyerOptions): Parts {
   return {
     addresses: listPart(rememberedAddress, async function* ({ account, withDeadline }) {
       const { addresses } = await customers.listAddresses({ buyerId: account.id }, withDeadline())
@@ -83,7 +75,7 @@ function partsInCustomers({ groups: { customers } }: BuyerOptions): Record<strin
   }
 }
 
-function partsInProducts(options: BuyerOptions): Record<string, Part> {
+function partsInProducts(options: BuyerOptions): Parts {
   const { products } = options.groups
   return {
     orders: listPart(order, (reader) =>

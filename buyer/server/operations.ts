@@ -1,52 +1,37 @@
-/** All REST operations for buyers, in the order of the documentation. */
+/** Serves all REST operations for buyers. */
 import type { Account__Output } from '../../db-customers/api.ts'
 import type { Api } from '../../platform/http/api.ts'
-import { addCodeOperations } from '../../roles/server/accounts/code-operations.ts'
-import { addAccountOperations } from '../../roles/server/accounts/operations.ts'
-import { addCategories } from '../../roles/server/categories.ts'
-import { addMarketplace } from '../../roles/server/marketplace.ts'
-import { withRestrictions } from '../../roles/server/restriction.ts'
+import { tierOf } from '../../purchases/groups/records.ts'
+import * as marketplace from '../../roles/operations/marketplace.ts'
+import * as outages from '../../roles/operations/outages.ts'
+import { addOperations, roleServer } from '../../roles/server/add-operations.ts'
 import { accountBody } from '../../roles/server/wire.ts'
 import { type BuyerBody, buyer } from '../api/bodies.ts'
-import { tierOf } from '../../purchases/groups/records.ts'
-import { addAddresses } from './addresses.ts'
+import { catalogueFiles, otherFiles } from '../operations/all.ts'
 import { addBookstoreCheckout } from './bookstore/checkout.ts'
 import { catalogueApi } from './browsing/catalogue-api.ts'
-import { addCartOperations } from './cart/operations.ts'
-import { addCatalogOperations } from './catalog.ts'
-import { addMyData } from './my-data.ts'
-import type { BuyerOptions } from './options.ts'
-import { addBuyerOrders } from './orders.ts'
-import { addPurchaseOperations } from './purchases.ts'
-import { addReports } from './reports.ts'
-import { addNewArrivals } from './new-arrivals.ts'
-import { addSearch } from './search.ts'
+import { dataParts } from './my-data.ts'
+import type { BuyerOptions, BuyerServer } from './options.ts'
 import { sellerNames } from './seller-names.ts'
-import { addShops } from './shops.ts'
-import { addVoteOperations } from './votes.ts'
 
-export function addBuyerOperations(bare: Api, given: Omit<BuyerOptions, 'sellerName'>): void {
-  const api = withRestrictions(bare, given.sessions, { giveFeedback: {} })
+export function addBuyerOperations(api: Api, given: Omit<BuyerOptions, 'sellerName'>): void {
   const options = { ...given, sellerName: sellerNames(given.groups.customers) }
+  const server: BuyerServer = {
+    ...roleServer(options, { body: buyerBody, schema: buyer }),
+    dataParts: dataParts(options),
+    adapt: async (order, deadline) => ({
+      ...order,
+      sellerName: await options.sellerName(order, deadline),
+      lines: order.lines.map(({ sku: _, ...line }) => line),
+    }),
+  }
   const catalogue = catalogueApi(api, options)
   // Routes are tried in this order, and these get most requests.
-  addSearch(catalogue, options)
-  addNewArrivals(catalogue, options)
-  addCatalogOperations(catalogue, options)
-  addShops(catalogue, options)
-  addCategories(catalogue, options.settings)
-  const view = { body: buyerBody, schema: buyer }
-  addAccountOperations(api, options, view)
-  addCodeOperations(api, options, view)
-  addMyData(api, options, buyerBody)
-  addVoteOperations(api, options)
-  addReports(api, options)
-  addCartOperations(api, options)
-  addPurchaseOperations(api, options)
-  addBuyerOrders(api, options)
-  addAddresses(api, options)
-  addMarketplace(catalogue, options)
+  addOperations(catalogue, server, catalogueFiles)
+  addOperations(api, server, otherFiles)
+  addOperations(catalogue, server, [marketplace])
   if (options.config.hasBookstoreDoor) addBookstoreCheckout(api, options)
+  addOperations(api, server, [outages])
 }
 
 function buyerBody(account: Account__Output): BuyerBody {

@@ -1,8 +1,9 @@
 /** What the operations for buyers work with. */
 import type { QuoteAtPartner } from '../../integrations/consortium/consortium.ts'
-import type { SendCode } from '../../roles/server/accounts/code-operations.ts'
+import type { SendCode } from '../../roles/server/accounts/codes.ts'
 import type { ProcessConfig } from '../../platform/config.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
+import type { RoleServer } from '../../roles/server/add-operations.ts'
 import type { RoleOptions } from '../../roles/server/process.ts'
 import type { ReceiptAtPartner } from '../../roles/server/receipts.ts'
 import type { BuyerConfig } from '../config.ts'
@@ -26,3 +27,6 @@ export type BuyerOptions = RoleOptions<ProcessConfig & BuyerConfig> & {
   readonly quoteAt?: QuoteAtPartner
   readonly receiptAt?: ReceiptAtPartner
 }
+
+/** What their handlers get. */
+export type BuyerServer = BuyerOptions & RoleServer

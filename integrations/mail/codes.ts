@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import { CODE_LASTS_MS } from '../../common/email-codes.ts'
 import { AppError } from '../../common/errors.ts'
-import type { SendCode } from '../../roles/server/accounts/code-operations.ts'
+import type { SendCode } from '../../roles/server/accounts/codes.ts'
 import { SETTINGS_READ_MS, type Settings } from '../../roles/server/settings.ts'
 import type { From } from './config.ts'
 import { isolated, oneLine, says } from './letters/content.ts'

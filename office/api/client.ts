@@ -3,7 +3,7 @@
  * declarations: `call('POST /v1/items/{id}/hide', { params: { id }, body })`.
  */
 import type { BodyOf } from '../../platform/http/operation.ts'
-import { DOWNLOAD_MAX_MS } from '../../roles/api/account-client.ts'
+import { DOWNLOAD_MAX_MS } from '../../roles/api/request.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
 import { type ClientOptions, createApiClient } from '../../roles/api/http-client.ts'

@@ -30,7 +30,7 @@ export type Operation = {
   /**
    * Whether it needs a session token. `alsoExpired`: even that of an expired session will do.
    * `optional`: it needs none, but one that is sent must be valid. This is only for the
-   * documentation. The handler checks the session, so that it can do so while it reads or writes.
+   * documentation. The handler checks the session, so that it can do so while it reads.
    */
   readonly session?: SessionNeed
   /** Documents that it accepts an Idempotency-Key. The handler must use the key. */
@@ -75,6 +75,23 @@ export function defineOperation<const Op extends Operation>(operation: Checked<O
   return operation
 }
 
+/** What the types of an operation's handler and of its calls follow from. */
+export type Contract<
+  Method = Operation['method'],
+  Path = Operation['path'],
+  Params = ZodObject | undefined,
+  Query = ZodObject | undefined,
+  Body = ZodType | undefined,
+  Replies = Operation['replies'],
+> = {
+  readonly method: Method
+  readonly path: Path
+  readonly params: Params
+  readonly query: Query
+  readonly body: Body
+  readonly replies: Replies
+}
+
 /** An operation that depends on the server's settings is declared by a function. */
 export type Declared<Op> = Op extends (...settings: never[]) => infer Made ? Made : Op
 
@@ -109,9 +126,11 @@ type PathFields<Fields> = {
 }
 
 export type ParamsOf<Op> =
-  Declared<Op> extends { params: infer One } ? PathFields<z.output<One>> : never
-export type QueryOf<Op> = Declared<Op> extends { query: infer One } ? QueryFields<One> : never
-export type BodyOf<Op> = Declared<Op> extends { body: infer One } ? JsonFields<One> : never
+  Declared<Op> extends { params: infer One extends ZodType } ? PathFields<z.output<One>> : never
+export type QueryOf<Op> =
+  Declared<Op> extends { query: infer One extends ZodType } ? QueryFields<One> : never
+export type BodyOf<Op> =
+  Declared<Op> extends { body: infer One extends ZodType } ? JsonFields<One> : never
 
 type AsNumber<Key> = Key extends `${infer Status extends number}` ? Status : Key
 

@@ -10,9 +10,9 @@ import { requestIdOf } from './request-id.ts'
 import { traceparentOf } from './trace-requests.ts'
 
 export type RouteSchemas = {
-  readonly params?: ZodType
-  readonly query?: ZodType
-  readonly body?: ZodType
+  readonly params?: ZodType | undefined
+  readonly query?: ZodType | undefined
+  readonly body?: ZodType | undefined
   /** For pages that were written for another server: see lenient.ts. */
   readonly lenient?: boolean
 }

@@ -1,5 +1,6 @@
 /** The operations that the clients for sellers and for buyers have in common. */
 
+import { assert } from '../../common/assert.ts'
 import type { BodyOf } from '../../platform/http/operation.ts'
 import type { AccountDataBody, DeletionBody, EmailBody, EmailCodeBody } from './account-bodies.ts'
 import { ApiProblem } from './api-problem.ts'
@@ -13,16 +14,18 @@ import type {
 } from './bodies.ts'
 import type { ApiClient, ReadOptions } from './http-client.ts'
 import type * as accounts from '../operations/accounts.ts'
-import type * as codes from '../operations/email-codes.ts'
+import type * as deletion from '../operations/deletion.ts'
+import type * as download from '../operations/download.ts'
 import type * as email from '../operations/email.ts'
+import type * as emailCodes from '../operations/email-codes.ts'
+import type * as links from '../operations/links.ts'
 import type * as marketplace from '../operations/marketplace.ts'
-import { typedCalls } from './typed-calls.ts'
+import type * as sessions from '../operations/sessions.ts'
+import { DOWNLOAD_MAX_MS } from './request.ts'
+import { type TypedCalls, typedCalls } from './typed-calls.ts'
 
 /** Hashing a password takes time, especially when many people log in at once. */
 const slow = { attemptTimeoutMs: 15_000 } as const
-
-/** The download of a large account takes minutes. Servers end it after this time. */
-export const DOWNLOAD_MAX_MS = 15 * 60_000
 
 /** Default: a new key for each call. */
 export type WriteOptions = { readonly idempotencyKey?: string | undefined }
@@ -31,18 +34,25 @@ export type WriteOptions = { readonly idempotencyKey?: string | undefined }
 export type AccountRequest = accounts.AccountRequest
 /** With `stayLoggedIn`, the session ends after 30 idle days, and not after minutes. */
 export type SessionRequest = BodyOf<typeof accounts.logIn>
-export type CodeLoginRequest = BodyOf<typeof codes.logInWithCode>
+export type CodeLoginRequest = BodyOf<typeof emailCodes.logInWithCode>
 export type EmailRequest = BodyOf<typeof email.setEmail>
-export type ResetRequest = BodyOf<typeof email.resetPassword>
+export type ResetRequest = BodyOf<typeof links.resetPassword>
 
 export type AccountClient<Account> = ReturnType<typeof createAccountClient<Account>>
 
 /** `Account`: the schema with which the role's servers declare these operations has this type. */
 export function createAccountClient<Account>(api: ApiClient) {
-  const { call } = typedCalls<typeof accounts & typeof codes & typeof email & typeof marketplace>(
-    api,
-  )
-  return {
+  const { call } = typedCalls<
+    | typeof accounts
+    | typeof sessions
+    | typeof email
+    | typeof links
+    | typeof emailCodes
+    | typeof deletion
+    | typeof download
+    | typeof marketplace
+  >(api)
+  const client = {
     /**
      * The session token. login() sets it and logout() removes it. Set it to continue an earlier
      * session.
@@ -72,7 +82,7 @@ export function createAccountClient<Account>(api: ApiClient) {
     },
     /** Only for buyers. It needs no session. MAIL_UNAVAILABLE, RATE_LIMITED. */
     askForCode: (
-      body: BodyOf<typeof codes.askForCode>,
+      body: BodyOf<typeof emailCodes.askForCode>,
       options?: WriteOptions,
     ): Promise<EmailCodeBody> => call('POST /v1/email-codes', { ...slow, body, ...options }),
     /** Creates the account if nobody has confirmed the address. WRONG_CODE, CODE_EXPIRED. */
@@ -95,7 +105,7 @@ export function createAccountClient<Account>(api: ApiClient) {
     me: (): Promise<Account> => call('GET /v1/me') as Promise<Account>,
     /** Ends all other sessions. WRONG_PASSWORD, RATE_LIMITED. */
     changePassword: (
-      body: BodyOf<typeof accounts.changePassword>,
+      body: BodyOf<typeof sessions.changePassword>,
       options?: WriteOptions,
     ): Promise<SessionsEndedBody> => call('POST /v1/me/password', { ...slow, body, ...options }),
     /** Newest first. */
@@ -121,21 +131,21 @@ export function createAccountClient<Account>(api: ApiClient) {
     },
     /** Only for buyers. LINK_INVALID, WRONG_CODE, CODE_EXPIRED. */
     async confirmOwnEmail(
-      body: BodyOf<typeof codes.confirmOwnEmail>,
+      body: BodyOf<typeof emailCodes.confirmOwnEmail>,
       options?: WriteOptions,
     ): Promise<void> {
       await call('POST /v1/me/email/confirmation', { body, ...options })
     },
     /** `token` follows `#token=` in the link. LINK_INVALID, WRONG_PASSWORD, RATE_LIMITED. */
     async confirmEmail(
-      body: BodyOf<typeof email.confirmEmail>,
+      body: BodyOf<typeof links.confirmEmail>,
       options?: WriteOptions,
     ): Promise<void> {
       await call('POST /v1/email-confirmations', { ...slow, body, ...options })
     },
     /** Needs no session. Also succeeds if there is no such account. RATE_LIMITED. */
     async askForPasswordReset(
-      body: BodyOf<typeof email.askForPasswordReset>,
+      body: BodyOf<typeof links.askForPasswordReset>,
       options?: WriteOptions,
     ): Promise<void> {
       await call('POST /v1/password-resets', { body, ...options })
@@ -152,7 +162,7 @@ export function createAccountClient<Account>(api: ApiClient) {
      * RATE_LIMITED.
      */
     deleteAccount: (
-      body: BodyOf<typeof accounts.deleteAccount>,
+      body: BodyOf<typeof deletion.deleteAccount>,
       options?: WriteOptions,
     ): Promise<DeletionBody> => call('POST /v1/me/deletion', { ...slow, body, ...options }),
     /** Those that have a name. */
@@ -164,4 +174,19 @@ export function createAccountClient<Account>(api: ApiClient) {
     /** Closes idle connections. */
     close: (): void => api.close(),
   }
+  connections.set(client, api)
+  return client
+}
+
+/** Not a field of the clients, because all of those are public. */
+const connections = new WeakMap<object, ApiClient>()
+
+/**
+ * Calls operations by their routes, with this client's servers and session. So pages and commands
+ * need no method for a new one. `Modules`: `SellerOperations` or `BuyerOperations`.
+ */
+export function callsOf<Modules>(client: AccountClient<unknown>): TypedCalls<Modules> {
+  const api = connections.get(client)
+  assert(api !== undefined, 'createAccountClient has made the client')
+  return typedCalls(api)
 }

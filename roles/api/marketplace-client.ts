@@ -1,7 +1,8 @@
 /** The methods of both roles' clients that show what the marketplace says about itself. */
 import type { ApiClient, ReadOptions } from './http-client.ts'
 import type { LegalPageBody, MarketplaceBody } from './marketplace-bodies.ts'
-import type * as operations from '../operations/marketplace.ts'
+import type * as marketplace from '../operations/marketplace.ts'
+import type * as outages from '../operations/outages.ts'
 import { typedCalls } from './typed-calls.ts'
 
 export type MarketplaceClient = {
@@ -14,7 +15,7 @@ export type MarketplaceClient = {
 }
 
 export function marketplaceMethods(api: ApiClient): MarketplaceClient {
-  const { call } = typedCalls<typeof operations>(api)
+  const { call } = typedCalls<typeof marketplace | typeof outages>(api)
   return {
     marketplace: (options) => call('GET /v1/marketplace', options),
     legalPage: (slug, options) =>

@@ -75,3 +75,6 @@ export function pathWithQuery(path: string, query: Query): string {
   const text = search.toString()
   return text === '' ? path : `${path}?${text}`
 }
+
+/** The download of a large account takes minutes. Servers end it after this time. */
+export const DOWNLOAD_MAX_MS = 15 * 60_000

@@ -14,10 +14,20 @@ import type { ApiAnswer } from './answer.ts'
 import type { ApiClient } from './http-client.ts'
 import { type ApiRequest, pathWithQuery, type Query } from './request.ts'
 
-type RouteOf<Op> = Op extends Operation ? `${Uppercase<Op['method']>} ${Op['path']}` : never
+type RouteOf<Op> =
+  Op extends Pick<Operation, 'method' | 'path'> ? `${Uppercase<Op['method']>} ${Op['path']}` : never
 
-/** The operations of a module by their routes, such as `GET /v1/items/{id}`. */
-type Routes<Module> = { [Name in keyof Module as RouteOf<Declared<Module[Name]>>]: Module[Name] }
+/** The intersection of a union's members. */
+type Merged<Union> = (Union extends unknown ? (all: Union) => void : never) extends (
+  all: infer All,
+) => void
+  ? All
+  : never
+
+type RoutesIn<Module> = { [Name in keyof Module as RouteOf<Declared<Module[Name]>>]: Module[Name] }
+
+/** The operations of some modules by their routes, such as `GET /v1/items/{id}`. */
+type Routes<Module> = Merged<RoutesIn<Module>>
 
 /** A part whose fields are all optional may be left out. */
 type Part<Name extends string, Fields> = [Fields] extends [never]
@@ -64,7 +74,7 @@ function requestOf(route: string, { params = {}, query = {}, ...options }: AnyIn
   }
 }
 
-/** `Module`: the type of a module that exports operations. */
+/** `Module`: the type of a module that exports operations, or a union of such types. */
 export function typedCalls<Module>(api: Pick<ApiClient, 'request'>): TypedCalls<Module> {
   const request = async (route: string, input: AnyInput = {}): Promise<ApiAnswer<unknown>> =>
     await api.request(requestOf(route, input))

@@ -1,14 +1,33 @@
-/** The REST operations for accounts and sessions, which both roles have. */
-import { z, type ZodType } from 'zod'
+/** The REST operations that create accounts, and log sellers and buyers in and out. */
+import type { Request, Response } from 'express'
+import { z } from 'zod'
+import { assert } from '../../common/assert.ts'
+import type { Deadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
 import { EMAIL_LENGTH_MAX, isEmail } from '../../common/office/mail.ts'
 import { usernameKey, withPlainSpaces } from '../../common/unicode.ts'
-import { defineOperation } from '../../platform/http/operation.ts'
-import * as bodies from '../api/account-bodies.ts'
-import { type AccountBody, listedSession, page, session, sessionsEnded } from '../api/bodies.ts'
+import { clientAddressOf } from '../../platform/http/rate-limit.ts'
+import { session } from '../api/bodies.ts'
 import { tidyEmail } from '../api/email-address.ts'
 import * as field from '../api/fields.ts'
+import { beginSession } from '../server/accounts/begin-session.ts'
+import { refuseDemoPassword } from '../server/accounts/demo-password.ts'
+import type { RoleServer } from '../server/add-operations.ts'
+import {
+  afterAttempt,
+  AttemptCounter,
+  type Attempts,
+  limitIn,
+  showLimit,
+  tooMany,
+} from '../server/attempt-limits.ts'
+import { unkeyedContext, writeOnce } from '../server/groups.ts'
+import type { RoleOptions } from '../server/process.ts'
+import { bearerToken, tokenHash } from '../server/sessions.ts'
+import { keyOf } from '../server/writes.ts'
+import { ACCOUNTS_TAG, operationsOf } from './define.ts'
 
-export const tag = 'Accounts and sessions'
+const define = operationsOf<RoleServer>(ACCOUNTS_TAG)
 
 const accountRequest = z.strictObject({
   username: field.username,
@@ -18,19 +37,74 @@ const accountRequest = z.strictObject({
 
 export type AccountRequest = z.input<typeof accountRequest>
 
-/** `account`: how the role shows its accounts. */
-export function createAccount(account: ZodType<AccountBody>) {
-  return defineOperation({
-    method: 'post',
-    path: '/v1/accounts',
-    id: 'createAccount',
+const tooManyAccounts = 'Too many attempts to create accounts from this address'
+
+export const createAccount = define.perServer(({ view, config }) => {
+  const { accountsPerWindow, windowSeconds } = config.rateLimits
+  // Twice as many as accounts, so that there is room for taken names and repeated requests.
+  const attempts = new AttemptCounter(2 * accountsPerWindow, windowSeconds, tooManyAccounts)
+  return define({
+    route: 'POST /v1/accounts',
     summary: 'Create an account with a username',
-    tag,
     idempotent: true,
     body: accountRequest,
-    replies: { 201: { description: 'The account', schema: account } },
+    replies: { 201: { description: 'The account', schema: view.schema } },
     problems: ['USERNAME_TAKEN', 'IDEMPOTENCY_MISMATCH'],
+    async run({ request, response, body: wanted, deadline }, options) {
+      attempts.count(request)
+      refuseDemoPassword(wanted.password, request.ip ?? '', config)
+      const reply = await signUp(request, response, wanted, deadline, options)
+      assert(reply.account !== null, 'the group returns the new account')
+      return { status: 201, body: view.body(reply.account), replayed: reply.replayed }
+    },
   })
+})
+
+/** Looks first. Only for a name that is free does it hash the password and order a write. */
+async function signUp(
+  request: Request,
+  response: Response,
+  { username, password, name = username }: AccountRequest,
+  deadline: Deadline,
+  options: RoleOptions,
+) {
+  const { groups, sessions, passwords, config } = options
+  const { customers } = groups
+  const { role } = sessions
+  const key = usernameKey(username)
+  const idempotency = keyOf(request, key, options)
+  const { accountsPerWindow: limit, windowSeconds } = config.rateLimits
+  const address = clientAddressOf(request)
+  const requestId = idempotency.requestIdFor('create')
+  const fields = { context: {}, role, usernameKey: key, address, limit, requestId }
+  const known = await customers.getCreationLimit(fields, { deadline })
+  const show = (state: Attempts) =>
+    showLimit(response, 'accounts', { ...state, limit, windowSeconds })
+  // A repeat gets the stored answer, even if the limit has been reached since.
+  if (known.retryAfterMs > 0 && !known.answered) {
+    show(known)
+    throw tooMany('Too many accounts have been created from this address', known.retryAfterMs)
+  }
+  if (known.taken && !known.answered) {
+    show(known)
+    throw new AppError('USERNAME_TAKEN', {
+      message: `The username ${username} is taken; choose another one`,
+    })
+  }
+  // Names stay taken, so a repeat stores no hash. The group returns the first answer.
+  const passwordHash = known.answered ? 'repeated' : await passwords.hash(password, address)
+  const wanted = { role, username, usernameKey: key, name, passwordHash, address }
+  try {
+    const reply = await writeOnce(idempotency, 'create', (context) =>
+      customers.createAccount({ ...wanted, context, limit, windowSeconds }, { deadline }),
+    )
+    show(reply.replayed ? known : afterAttempt(known))
+    return reply
+  } catch (error) {
+    // Others may have created accounts in the meantime, so the group decides.
+    show(error instanceof AppError && error.code === 'RATE_LIMITED' ? limitIn(error) : known)
+    throw error
+  }
 }
 
 export const stayLoggedIn = z
@@ -62,137 +136,50 @@ const loginRequest = z.strictObject({
   stayLoggedIn,
 })
 
-export function logIn(account: ZodType<AccountBody>) {
-  return defineOperation({
-    method: 'post',
-    path: '/v1/sessions',
-    id: 'logIn',
+export const logIn = define.perServer(({ view, checkPassword }) =>
+  define({
+    route: 'POST /v1/sessions',
     summary: 'Log in',
-    tag,
     body: loginRequest,
     replies: {
       201: {
         description: 'The session token and the account',
-        schema: session(account),
+        schema: session(view.schema),
       },
     },
     problems: ['BAD_CREDENTIALS'],
-  })
-}
+    async run({ request, response, body: wanted, deadline }, options) {
+      const checked = await checkPassword({ request, response, deadline }, wanted)
+      if (checked === undefined) throw new AppError('BAD_CREDENTIALS')
+      const login = { ...checked, stayLoggedIn: wanted.stayLoggedIn }
+      return { status: 201, body: await beginSession({ request, deadline }, login, options, view) }
+    },
+  }),
+)
 
-export const logOut = defineOperation({
-  method: 'delete',
-  path: '/v1/sessions/current',
-  id: 'logOut',
+export const logOut = define({
+  route: 'DELETE /v1/sessions/current',
   summary: 'Log out. The cart is deleted unless it was saved',
-  tag,
   session: 'alsoExpired',
   replies: { 204: { description: 'The session has ended' } },
+  async run({ request, deadline }, { groups, sessions }) {
+    const ended = { role: sessions.role, tokenHash: tokenHash(bearerToken(request)) }
+    // Anybody can invent a token. Only a session that exists is worth an ordered write.
+    await groups.customers.checkSession({ ...ended, context: {} }, { deadline })
+    await groups.customers.endSession({ ...ended, context: unkeyedContext() }, { deadline })
+    return {}
+  },
 })
 
-export function showMe(account: ZodType<AccountBody>) {
-  return defineOperation({
-    method: 'get',
-    path: '/v1/me',
-    id: 'showMe',
+export const showMe = define.perServer(({ view, sessions }) =>
+  define({
+    route: 'GET /v1/me',
     summary: 'The account of the session',
-    tag,
     session: true,
-    replies: { 200: { description: 'The account', schema: account } },
-  })
-}
-
-const passwordRequest = z
-  .strictObject({
-    currentPassword: field.presentPassword,
-    newPassword: field.password.meta({ examples: ['a ladder for seven ducks'] }),
-  })
-  .refine(({ currentPassword, newPassword }) => currentPassword !== newPassword, {
-    path: ['newPassword'],
-    error: 'must not be the current password',
-  })
-
-export const changePassword = defineOperation({
-  method: 'post',
-  path: '/v1/me/password',
-  id: 'changePassword',
-  summary: 'Change the password. All other sessions end',
-  tag,
-  session: true,
-  idempotent: true,
-  body: passwordRequest,
-  replies: { 200: { description: 'The password has changed', schema: sessionsEnded } },
-  problems: ['WRONG_PASSWORD'],
-})
-
-export const listSessions = defineOperation({
-  method: 'get',
-  path: '/v1/sessions',
-  id: 'listSessions',
-  summary: 'List your sessions, newest first',
-  tag,
-  session: true,
-  query: z.strictObject(field.page),
-  replies: { 200: { description: 'A page of sessions', schema: page(listedSession) } },
-})
-
-const anyEnding = { method: 'delete', tag, session: true, idempotent: true } as const
-
-export const endOtherSessions = defineOperation({
-  ...anyEnding,
-  path: '/v1/sessions/others',
-  id: 'endOtherSessions',
-  summary: 'End all your sessions except this one',
-  replies: { 200: { description: 'They have ended', schema: sessionsEnded } },
-})
-
-export const endSession = defineOperation({
-  ...anyEnding,
-  path: '/v1/sessions/{id}',
-  id: 'endSession',
-  summary: 'End one of your sessions',
-  params: z.strictObject({ id: field.sessionId }),
-  replies: { 204: { description: 'The session has ended' } },
-  problems: ['SESSION_NOT_FOUND'],
-})
-
-export function deleteAccount({ isSeller }: { readonly isSeller: boolean }) {
-  return defineOperation({
-    method: 'post',
-    path: '/v1/me/deletion',
-    id: 'deleteAccount',
-    summary: 'Delete your account. This cannot be undone',
-    description:
-      'The account can then only finish its open purchases and orders. Within seconds of the ' +
-      'last one, its names, addresses and own words are erased, and its sessions end.',
-    tag,
-    session: true,
-    idempotent: true,
-    body: z.strictObject({ password: field.presentPassword }),
-    replies: { 202: { description: 'What the deletion waits for now', schema: bodies.deletion } },
-    problems: isSeller ? ['WRONG_PASSWORD', 'BALANCE_OPEN'] : ['WRONG_PASSWORD'],
-  })
-}
-
-/** `parts`: the fields of the file, most of which depend on the role. */
-export function downloadData(parts: Readonly<Record<string, ZodType>>) {
-  const schema = z.object(parts) as unknown as ZodType<bodies.AccountDataBody>
-  return defineOperation({
-    method: 'get',
-    path: '/v1/me/data',
-    id: 'downloadData',
-    summary: 'Download all that the marketplace keeps about you',
-    description:
-      'One at a time. Its lists are read one after the other, not at one moment. If that fails ' +
-      'midway, the connection is closed before the JSON ends.',
-    tag,
-    session: true,
-    replies: {
-      200: {
-        description: 'A JSON file',
-        schema,
-        headers: { 'Content-Disposition': 'An attachment, with a name for the file' },
-      },
+    replies: { 200: { description: 'The account', schema: view.schema } },
+    async run({ request, deadline }) {
+      const { account } = await sessions.check(request, deadline)
+      return { body: view.body(account) }
     },
-  })
-}
+  }),
+)

@@ -1,28 +1,38 @@
-/** The REST operations for an account's e-mail address, and for the links that are sent to it. */
+/** The REST operations for the email address of an account. links.ts confirms it. */
 import { z } from 'zod'
-import { FORMER_ADDRESS_DAYS, isEmail } from '../../common/office/mail.ts'
-import { withPlainSpaces } from '../../common/unicode.ts'
-import { defineOperation } from '../../platform/http/operation.ts'
+import { AppError } from '../../common/errors.ts'
+import { FORMER_ADDRESS_DAYS } from '../../common/office/mail.ts'
+import type { Reply } from '../../platform/http/operation.ts'
 import * as bodies from '../api/account-bodies.ts'
-import { emailAddress, tidyEmail } from '../api/email-address.ts'
+import { emailAddress } from '../api/email-address.ts'
 import * as field from '../api/fields.ts'
-import { tag } from './accounts.ts'
+import { clientLimitOf, readContact, readEmail } from '../server/accounts/contact.ts'
+import {
+  type AccountOptions,
+  type Call,
+  writeWithPassword,
+} from '../server/accounts/password-check.ts'
+import type { RoleServer } from '../server/add-operations.ts'
+import { ACCOUNTS_TAG, operationsOf } from './define.ts'
 
-const ownEmail = { path: '/v1/me/email', tag, session: true } as const
+const define = operationsOf<RoleServer>(ACCOUNTS_TAG)
 
-export const showEmail = defineOperation({
-  ...ownEmail,
-  method: 'get',
-  id: 'showEmail',
+export const showEmail = define({
+  route: 'GET /v1/me/email',
   summary: 'Show your email address',
+  session: true,
   replies: { 200: { description: 'Null where you have none', schema: bodies.email } },
+  run: async ({ request, deadline }, options) => ({
+    body: await options.sessions.checkAndRead(request, deadline, (accountId) =>
+      readEmail(accountId, options, deadline),
+    ),
+  }),
 })
 
-export const setEmail = defineOperation({
-  ...ownEmail,
-  method: 'put',
-  id: 'setEmail',
+export const setEmail = define({
+  route: 'PUT /v1/me/email',
   summary: 'Set your email address',
+  session: true,
   description:
     'It is pending until the link that is sent to it is used. Setting it again sends another ' +
     'link. Setting the confirmed address drops the pending one.',
@@ -30,13 +40,13 @@ export const setEmail = defineOperation({
   body: z.strictObject({ email: emailAddress, password: field.presentPassword }),
   replies: { 204: { description: 'The address is pending, unless it was confirmed before' } },
   problems: ['WRONG_PASSWORD', 'IDEMPOTENCY_MISMATCH'],
+  run: (call, options) => changeEmail(call, call.body, options),
 })
 
-export const removeEmail = defineOperation({
-  ...ownEmail,
-  method: 'delete',
-  id: 'removeEmail',
+export const removeEmail = define({
+  route: 'DELETE /v1/me/email',
   summary: 'Remove your email address, and a pending one',
+  session: true,
   idempotent: true,
   body: z.strictObject({ password: field.presentPassword }),
   replies: {
@@ -45,68 +55,26 @@ export const removeEmail = defineOperation({
     },
   },
   problems: ['WRONG_PASSWORD'],
+  run: (call, options) => changeEmail(call, { ...call.body, email: '' }, options),
 })
 
-const anyLink = { method: 'post', tag, idempotent: true } as const
-
-export const token = z
-  .string(field.notText)
-  .trim()
-  .meta({ description: 'What follows `#token=` in the link.', examples: ['q3Zk…'] })
-
-export const confirmEmail = defineOperation({
-  ...anyLink,
-  path: '/v1/email-confirmations',
-  id: 'confirmEmail',
-  summary: 'Confirm an email address with the link that was sent to it',
-  description:
-    'An account with `signedUpWith` must also send the password, or the token of a session.',
-  body: z.strictObject({ token, password: field.presentPassword.optional() }),
-  replies: { 204: { description: 'Emails go to this address from now on' } },
-  problems: ['LINK_INVALID', 'WRONG_PASSWORD'],
-})
-
-const usernameOrEmail = z
-  .string(field.notText)
-  .overwrite(withPlainSpaces)
-  .refine((text) => field.isUsername(text) || isEmail(tidyEmail(text)), {
-    error: 'must be a username or an email address',
-  })
-  .meta({ minLength: 1, examples: ['ada@example.com'] })
-
-export const askForPasswordReset = defineOperation({
-  ...anyLink,
-  path: '/v1/password-resets',
-  id: 'askForPasswordReset',
-  summary: 'Ask for a link that resets a forgotten password',
-  body: z.strictObject({ usernameOrEmail }),
-  replies: {
-    202: {
-      description: 'If there is such an account with an address that gets emails, it gets a link',
+async function changeEmail(
+  call: Call,
+  { email, password }: { readonly email: string; readonly password: string },
+  options: AccountOptions,
+): Promise<Reply> {
+  const { request, deadline } = call
+  const client = clientLimitOf(request, options)
+  const { replayed } = await writeWithPassword(call, options, {
+    password,
+    step: 'email',
+    async write(proof, accountId) {
+      if (email === '' && (await readContact(accountId, options, deadline))?.lacksPassword) {
+        const message = 'Set a password before you remove your address, or you could not log in'
+        throw new AppError('INVALID_ARGUMENT', { message })
+      }
+      return await options.groups.customers.setEmail({ ...proof, email, client }, { deadline })
     },
-  },
-  problems: ['IDEMPOTENCY_MISMATCH'],
-})
-
-const cardLast4 = z
-  .string(field.notText)
-  .trim()
-  .regex(/^\d{4}$/, { error: 'must be four digits' })
-  .meta({
-    description:
-      'Only for an account with `signedUpWith`: of a card that has paid for one of its orders. It ' +
-      'has five tries in all. The reset then confirms the address.',
-    examples: ['4242'],
   })
-  .optional()
-
-export const resetPassword = defineOperation({
-  ...anyLink,
-  path: '/v1/password-resets/complete',
-  id: 'resetPassword',
-  summary: 'Set a new password with the link that was sent. All sessions end',
-  description: 'It lifts the lock after wrong passwords.',
-  body: z.strictObject({ token, newPassword: field.password, cardLast4 }),
-  replies: { 204: { description: 'Log in with the new password' } },
-  problems: ['LINK_INVALID', 'CARD_DIGITS_REQUIRED'],
-})
+  return { replayed }
+}

@@ -1,18 +1,17 @@
 import { expect, it } from 'vitest'
 import { shopConfig } from '../config.ts'
+import * as marketplace from '../operations/marketplace.ts'
 import { fakeGroups, goneGroups } from '../testing/fake-groups.ts'
 import { roleOptions, serveInTest, testConfig } from '../testing/role.ts'
 import { badFields, type Served } from '../testing/serve.ts'
-import { addCategories } from './categories.ts'
+import { addOperations, roleServer } from './add-operations.ts'
 import type { Groups } from './groups.ts'
-import { addMarketplace } from './marketplace.ts'
 
 function server(groups: Groups): Promise<Served> {
   const options = roleOptions('BUYER', groups, testConfig(shopConfig, { CATEGORY_NAMES: '1=Tea' }))
-  return serveInTest('buyer', options.config, (api) => {
-    addMarketplace(api, options)
-    addCategories(api, options.settings)
-  })
+  return serveInTest('buyer', options.config, (api) =>
+    addOperations(api, roleServer(options), [marketplace]),
+  )
 }
 
 it('while the customers group is down, the name is the default, and categories are unknown', async () => {

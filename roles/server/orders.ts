@@ -1,20 +1,18 @@
-/** Handles the operations for orders that sellers and buyers have in common. */
+/** Answers with orders, as the seller or the buyer who asks may see them. */
 import type { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import type { Order__Output, OrderList__Output, OrderReply__Output } from '../../db-products/api.ts'
-import type { Api } from '../../platform/http/api.ts'
 import type { Reply } from '../../platform/http/operation.ts'
 import type { PageBody } from '../api/bodies.ts'
-import * as operations from '../operations/orders.ts'
 import type { orderFilters } from '../api/order-fields.ts'
 import type { OrderBody } from '../api/orders.ts'
 import { type Hidden, nothingHidden, readHidden } from './accounts/hidden.ts'
 import { orderIn, readVisibleOrderBodies } from './order-bodies.ts'
 import type { RoleOptions } from './process.ts'
-import { readReceipt, type ReceiptAtPartner, type ReceiptSources } from './receipts.ts'
+import type { ReceiptAtPartner } from './receipts.ts'
 import { pageBody } from './wire.ts'
-import { afterWrite, beginWrite, type Call, sessionOf } from './writes.ts'
+import { afterWrite, type Call, sessionOf } from './writes.ts'
 
 export type OrderOptions = RoleOptions & {
   /** Turns the seller's view of an order into that of this role. */
@@ -51,7 +49,7 @@ async function bodiesOf(
   return adapt ? await Promise.all(bodies.map((body) => adapt(body, deadline))) : bodies
 }
 
-async function bodyOf(
+export async function visibleOrder(
   reply: OrderReply__Output,
   options: OrderOptions,
   call: Call,
@@ -67,17 +65,8 @@ export async function replyWithOrder(
   options: OrderOptions,
   call: Call,
 ): Promise<Reply<OrderBody>> {
-  const body = await afterWrite(() => bodyOf(reply, options, call))
+  const body = await afterWrite(() => visibleOrder(reply, options, call))
   return { body, replayed: reply.replayed }
-}
-
-const ownerOf = ({ sessions }: OrderOptions, id: number) =>
-  sessions.role === 'SELLER' ? { sellerId: id } : { buyerId: id }
-
-export function addOrders(api: Api, options: OrderOptions): void {
-  addShow(api, options)
-  addReceipt(api, options)
-  addCancellation(api, options)
 }
 
 /** The fields of a request for the orders that these filters let pass. */
@@ -95,56 +84,4 @@ export async function replyWithOrders(
   const { orders, nextCursor } = await options.sessions.checkAndRead(request, deadline, list)
   const bodies = await bodiesOf(orders, options, { request, deadline })
   return { body: pageBody(request, bodies, nextCursor) }
-}
-
-function addShow(api: Api, options: OrderOptions): void {
-  const { groups, sessions } = options
-  api.operation(operations.showOrder, async ({ request, params: { id: orderId }, deadline }) => {
-    const reply = await sessions.checkAndRead(request, deadline, (id) =>
-      groups.products.getOrder({ context: {}, orderId, ...ownerOf(options, id) }, { deadline }),
-    )
-    return { body: await bodyOf(reply, options, { request, deadline }) }
-  })
-}
-
-function addReceipt(api: Api, options: OrderOptions): void {
-  const { groups, sessions, config, receiptAt } = options
-  api.operation(
-    operations.showReceipt({ isBuyer: sessions.role === 'BUYER' }),
-    async ({ request, params: { id: orderId }, query, deadline }) => {
-      const { account } = await sessionOf({ request, deadline }, sessions)
-      const sources: ReceiptSources = {
-        products: groups.products,
-        customers: groups.customers,
-        currency: config.currency,
-        receiptAt,
-        sellerName: async (seller) =>
-          (await options.sellerName?.(seller, deadline)) ?? account.name,
-      }
-      const named = { orderId, ...query, ...ownerOf(options, account.id) }
-      const receipt = await readReceipt(sources, named, deadline)
-      const hidden = await hiddenFrom({ request, deadline }, options, [receipt.purchaseId])
-      const { buyer: _, ...withoutBuyer } = receipt
-      return { body: hidden.purchaseIds.size > 0 ? withoutBuyer : receipt }
-    },
-  )
-}
-
-function addCancellation(api: Api, options: OrderOptions): void {
-  const isBuyer = options.sessions.role === 'BUYER'
-  api.operation(
-    operations.cancelOrder({ isBuyer }),
-    async ({ request, params: { id: orderId }, body, deadline }) => {
-      const { lines = [], reason } = body
-      const writesOff = 'restock' in body && body.restock === false
-      const force = 'force' in body && body.force === true
-      const { accountId, context } = await beginWrite({ request, deadline }, options, 'order')
-      const wanted = { context, orderId, lines, reason, writesOff, ...ownerOf(options, accountId) }
-      const reply = await options.groups.products.cancelOrder({ ...wanted, force }, { deadline })
-      const { state, by } = orderIn(reply).cancellation ?? {}
-      const isRequest = state === 'requested' && (isBuyer || by === 'seller')
-      const answer = await replyWithOrder(reply, options, { request, deadline })
-      return { ...answer, status: isRequest ? 202 : 200 }
-    },
-  )
 }

@@ -7,7 +7,6 @@ import type { HostPort } from '../../common/host-port.ts'
 import { type PaymentMode, paymentModes } from '../../common/payment-state.ts'
 import { readCredentials } from '../../platform/config.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
-import { showMarketplace } from '../operations/marketplace.ts'
 import type { ShopConfig } from '../config.ts'
 import { originAt } from './site/site.ts'
 
@@ -22,7 +21,7 @@ export async function askPaymentMode(
   const { http, close } = createHttpClient({ ca: readCredentials(config.tls)?.ca })
   const signal = AbortSignal.timeout(TIMEOUT_MS)
   const ask = async (server: HostPort): Promise<PaymentMode> => {
-    const { data } = await http.get(originAt(config, server) + showMarketplace.path, { signal })
+    const { data } = await http.get(`${originAt(config, server)}/v1/marketplace`, { signal })
     return answer.parse(data).paymentMode
   }
   return await Promise.any((config.buyerServers ?? []).map(ask))

@@ -29,7 +29,6 @@ import { PartsWatch } from '../parts/watch.ts'
 import type { ShopConfig } from '../config.ts'
 import { createPasswords, type Passwords } from './accounts/passwords.ts'
 import type { Groups, ProductGroup } from './groups.ts'
-import { addOutages } from './outages.ts'
 import { askPaymentMode } from './payment-mode.ts'
 import { type GroupReads, groupReads, groupsReadiness } from './readiness.ts'
 import { createSessions, type Sessions } from './sessions.ts'
@@ -229,7 +228,6 @@ export function createShopApp(options: ShopAppOptions, addOperations: (api: Api)
       description,
     })
     addOperations(api)
-    addOutages(api, options.groupReads ?? {})
     api.serveDocs()
     others?.serve(app)
     site?.serve(app)

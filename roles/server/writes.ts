@@ -38,7 +38,8 @@ export type BegunWrite = {
 
 /**
  * Checks the session first, because the group that gets the write cannot. `step` is part of the
- * request id, so it must never change: a repeat after an upgrade would have a second effect.
+ * request id, so it must never change: a repeat after an upgrade would have a second effect. An
+ * operation that declares its `step` need not call this.
  */
 export async function beginWrite(
   call: Call,

@@ -2,15 +2,14 @@
 import { onTestFinished } from 'vitest'
 import { loadConfig, type ProcessConfig } from '../../platform/config.ts'
 import type { ConfigReader } from '../../platform/config-reader.ts'
-import { account } from '../api/bodies.ts'
 import { type ShopConfig, shopConfig } from '../config.ts'
-import { addAccountOperations } from '../server/accounts/operations.ts'
+import { accountFiles } from '../operations/all.ts'
 import { createPasswords } from '../server/accounts/passwords.ts'
+import { addOperations, roleServer } from '../server/add-operations.ts'
 import type { Groups } from '../server/groups.ts'
 import type { RoleOptions } from '../server/process.ts'
 import { createSessions, type Role } from '../server/sessions.ts'
 import { createSettings } from '../server/settings.ts'
-import { accountBody } from '../server/wire.ts'
 import { type Served, serve } from './serve.ts'
 
 /** Cheap to hash. */
@@ -56,6 +55,6 @@ export async function serveInTest(...given: Parameters<typeof serve>): Promise<S
 export function accountServer(groups: Groups, hashing = passwords): Promise<Served> {
   const options = { ...roleOptions('SELLER', groups, testConfig(shopConfig)), passwords: hashing }
   return serveInTest('seller', options.config, (api) =>
-    addAccountOperations(api, options, { body: accountBody, schema: account }),
+    addOperations(api, roleServer(options), accountFiles),
   )
 }

@@ -81,7 +81,7 @@ export const mayImport = {
     'purchases',
   ],
   portals: [...base, ...databases, 'roles'],
-  'seller/till': [...base, 'roles', 'seller/operations'],
+  'seller/till': [...base, 'roles'],
   office: [
     ...base,
     ...databases,
@@ -159,6 +159,12 @@ export const mayImport = {
  * client takes the types of its calls from code that it must never load.
  */
 export const mayImportTypes = {
+  'buyer/api': ['buyer/operations'],
+  'seller/api': ['seller/operations'],
+  'roles/api': ['roles/operations'],
+  'seller/till': ['seller/operations'],
+  'web/desk': ['seller/operations'],
+  'web/shop': ['buyer/operations'],
   'web/office': ['office'],
 }
 
@@ -211,8 +217,11 @@ const ofRoles = (part) => ['buyer', 'seller', 'roles'].map((folder) => `${folder
 
 /** Borders within the folders above. */
 export const neverImports = [
-  { from: ofRoles('api'), to: [...ofRoles('server'), ...ofRoles('cli')] },
+  { from: ofRoles('api'), to: ['operations', 'server', 'cli'].flatMap(ofRoles) },
   { from: ofRoles('cli'), to: ofRoles('server') },
-  { from: ofRoles('server'), to: ofRoles('cli') },
-  { from: ['seller/api', 'seller/cli', 'seller/import', 'seller/server'], to: ['seller/till'] },
+  { from: ['operations', 'server'].flatMap(ofRoles), to: ofRoles('cli') },
+  {
+    from: ['api', 'cli', 'import', 'operations', 'server'].map((part) => `seller/${part}`),
+    to: ['seller/till'],
+  },
 ]

@@ -258,3 +258,10 @@ export type BatchEdit = ItemEdit & {
   /** Instead of `price`: changes `ifPrice` by so many percent. */
   readonly pricePercent?: number | undefined
 }
+
+const onePixel =
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='
+
+export const pictureUpload = z.strictObject({
+  base64: z.base64({ error: 'must be a file in base64' }).meta({ examples: [onePixel] }),
+})

@@ -10,8 +10,10 @@ import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type { BatchResult, CatalogueItem, EditResult } from './bodies.ts'
 import type { BatchEdit, ItemEdit, ItemRequest } from './item-requests.ts'
 import type * as batches from '../operations/batches.ts'
-import type * as holidays from '../operations/holiday.ts'
-import type * as operations from '../operations/items.ts'
+import type * as catalogue from '../operations/catalogue.ts'
+import type * as edits from '../operations/edits.ts'
+import type * as holiday from '../operations/holiday.ts'
+import type * as items from '../operations/items.ts'
 
 /**
  * `ifMatch`: the ETag of the version to change. VERSION_MISMATCH if the item has changed since.
@@ -21,7 +23,7 @@ export type EditOptions = WriteOptions & { readonly ifMatch?: string | undefined
 /** An item and the ETag of its version. */
 export type ItemVersion = { readonly item: ItemBody; readonly etag: string }
 
-export type ItemsQuery = QueryOf<typeof operations.listItems>
+export type ItemsQuery = QueryOf<typeof items.listItems>
 
 async function versioned(asking: Promise<ApiAnswer<ItemBody>>): Promise<ItemVersion> {
   const { body, headers } = await asking
@@ -37,7 +39,9 @@ function editOf(id: string, { idempotencyKey, ifMatch }: EditOptions = {}) {
 const uploadOf = (base64: string) => ({ body: { base64: stripBase64(base64) } })
 
 export function itemMethods(api: ApiClient) {
-  const { call, request } = typedCalls<typeof operations & typeof batches & typeof holidays>(api)
+  const { call, request } = typedCalls<
+    typeof items | typeof edits | typeof catalogue | typeof batches | typeof holiday
+  >(api)
   const editItem = (itemId: string, edit: ItemEdit, options?: EditOptions): Promise<ItemVersion> =>
     versioned(request('PATCH /v1/items/{id}', { ...editOf(itemId, options), body: edit }))
   return {

@@ -1,8 +1,9 @@
 /** The methods of a seller's client for its balance, statements, payouts and their details. */
 import type { BodyOf } from '../../platform/http/operation.ts'
-import { DOWNLOAD_MAX_MS, type WriteOptions } from '../../roles/api/account-client.ts'
+import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { PageBody, PageQuery } from '../../roles/api/bodies.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
+import { DOWNLOAD_MAX_MS } from '../../roles/api/request.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type {
   BalanceBody,
@@ -12,17 +13,18 @@ import type {
   LegalDetailsBody,
   SellerPayoutBody,
 } from './money-bodies.ts'
-import type * as operations from '../operations/money.ts'
+import type * as ledger from '../operations/ledger.ts'
+import type * as moneyDetails from '../operations/money-details.ts'
 import { type ByteStream, readStatement, wholeStatement } from './statement.ts'
 
 /** `number`: an IBAN, or the number at its bank. Spaces and hyphens do not count. */
-export type BankAccountRequest = BodyOf<typeof operations.setBankAccount>
+export type BankAccountRequest = BodyOf<typeof moneyDetails.setBankAccount>
 
 /** `taxPercent`: from 0 to 100, with at most four decimals. */
-export type LegalDetailsRequest = BodyOf<typeof operations.setLegalDetails>
+export type LegalDetailsRequest = BodyOf<typeof moneyDetails.setLegalDetails>
 
 export function moneyMethods(api: ApiClient) {
-  const { call } = typedCalls<typeof operations>(api)
+  const { call } = typedCalls<typeof ledger | typeof moneyDetails>(api)
   return {
     balance: (): Promise<BalanceBody> => call('GET /v1/balance'),
     /** The last `days` days in UTC, oldest first. Default: 30. At most 366. */

@@ -7,21 +7,23 @@ import type { ApiClient } from '../../roles/api/http-client.ts'
 import { orderMethods } from '../../roles/api/order-client.ts'
 import type { OrderBody, ShippingTermsBody } from '../../roles/api/orders.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import type * as operations from '../operations/orders.ts'
+import type * as orderList from '../operations/order-list.ts'
+import type * as orders from '../operations/orders.ts'
+import type * as shipping from '../operations/shipping.ts'
 
-export type SetupBody = operations.SetupBody
+export type SetupBody = shipping.SetupBody
 /** `countries`: two-letter codes, or `*` for all that no other zone names. */
-export type ShippingRequest = BodyOf<typeof operations.setShipping>
+export type ShippingRequest = BodyOf<typeof shipping.setShipping>
 
-export type SellerOrderQuery = QueryOf<typeof operations.findOrders>
+export type SellerOrderQuery = QueryOf<typeof orderList.listOrders>
 
 /** Without `lines`: all that the seller can ship. */
-export type ShipmentRequest = BodyOf<typeof operations.shipOrder>
+export type ShipmentRequest = BodyOf<typeof orders.shipOrder>
 
 /** `restock`: the refunded units go back on sale. `answer` is for the buyer. */
-export type ReturnDecision = BodyOf<typeof operations.decideReturn>
+export type ReturnDecision = BodyOf<typeof orders.decideReturn>
 
-export type OrderRefundRequest = BodyOf<typeof operations.refundOrder>
+export type OrderRefundRequest = BodyOf<typeof orders.refundOrder>
 
 /** Whether these are the zones of a seller who has set none. */
 export function isAnywhereForFree(zones: ShippingRequest['zones']): boolean {
@@ -31,7 +33,7 @@ export function isAnywhereForFree(zones: ShippingRequest['zones']): boolean {
 }
 
 export function sellerOrderMethods(api: ApiClient) {
-  const { call } = typedCalls<typeof operations>(api)
+  const { call } = typedCalls<typeof orderList | typeof orders | typeof shipping>(api)
   return {
     ...orderMethods(api),
     listOrders: (query: SellerOrderQuery = {}): Promise<PageBody<OrderBody>> =>
@@ -60,7 +62,7 @@ export function sellerOrderMethods(api: ApiClient) {
     /** ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
     correctShipment(
       { orderId, number }: { readonly orderId: number; readonly number: number },
-      body: BodyOf<typeof operations.correctShipment>,
+      body: BodyOf<typeof orders.correctShipment>,
       options?: WriteOptions,
     ): Promise<OrderBody> {
       const params = { id: orderId, number }
@@ -75,7 +77,7 @@ export function sellerOrderMethods(api: ApiClient) {
     /** To grant the request, cancel its units. ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
     declineCancellation: (
       id: number,
-      body: BodyOf<typeof operations.declineCancellation> = {},
+      body: BodyOf<typeof orders.declineCancellation> = {},
       options?: WriteOptions,
     ): Promise<OrderBody> =>
       call('POST /v1/orders/{id}/cancellation/decline', { params: { id }, body, ...options }),

@@ -1,11 +1,10 @@
 /** The methods of a seller's client that ship many orders at once. */
 import type { BodyOf } from '../../platform/http/operation.ts'
-import { DOWNLOAD_MAX_MS } from '../../roles/api/account-client.ts'
+import { DOWNLOAD_MAX_MS } from '../../roles/api/request.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type * as operations from '../operations/shipments.ts'
-
-export type ShipmentResult = operations.ShipmentResult
+import type { ShipmentResult } from './shipment-result.ts'
 
 export type WantedShipment = BodyOf<typeof operations.shipOrders>['shipments'][number]
 
@@ -16,9 +15,6 @@ export type ShipmentUpload = {
 
 /** `dryRun`: changes nothing, and only says what would happen. */
 type Mode = { readonly dryRun?: boolean }
-
-export const ordersFileName = (isPlain: boolean): string =>
-  isPlain ? 'orders-for-labels.csv' : 'orders-to-ship.csv'
 
 export function shipmentMethods(api: ApiClient) {
   const { call } = typedCalls<typeof operations>(api)

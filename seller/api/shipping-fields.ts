@@ -1,10 +1,16 @@
-/** The request that replaces a seller's shipping terms. */
+/** The request that replaces a seller's shipping terms, and the tracking of a shipment. */
 import { z } from 'zod'
 import { countryProblem } from '../../common/orders/countries.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
 import { areaProblem, repeatedArea, tidyPostcode } from '../../common/orders/postcodes.ts'
 import { OTHER_COUNTRIES, repeatedCountry, shippingLimits } from '../../common/orders/shipping.ts'
 import * as field from '../../roles/api/fields.ts'
 import { country, formText, optionalFormText } from '../../roles/api/order-fields.ts'
+
+export const tracking = {
+  carrier: optionalFormText(orderLimits.carrier, 'USPS'),
+  trackingNumber: optionalFormText(orderLimits.trackingNumber, '9400 1000 0000 0000 0000 00'),
+}
 
 const countries = z
   .array(

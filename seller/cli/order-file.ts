@@ -8,7 +8,7 @@ import { readBytes } from '../../platform/text-file.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { WithOrders } from '../../roles/cli/orders/commands.ts'
 import { printResult } from '../../roles/cli/output.ts'
-import type { ShipmentResult } from '../api/shipments.ts'
+import type { ShipmentResult } from '../api/shipment-result.ts'
 import type { SellerClient } from '../api.ts'
 
 function resultText({ line, orderId, outcome, detail, warnings }: ShipmentResult): string {

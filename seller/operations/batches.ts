@@ -1,12 +1,19 @@
-/** The REST operations for many items at once. */
+/** The REST operations that put up, edit or remove many items with one command. */
 import { z } from 'zod'
+import type { FieldProblem } from '../../common/errors.ts'
 import { percentRule } from '../../common/price-change.ts'
-import { defineOperation } from '../../platform/http/operation.ts'
+import type { Refused__Output } from '../../db-products/api.ts'
+import { givenFields, parse } from '../../platform/http/route.ts'
 import { batchLimits } from '../../roles/api/batch-limits.ts'
 import { fromZero } from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
-import { batchResult, editResult } from '../api/bodies.ts'
-import type { BatchEdit, ItemRequest } from '../api/item-requests.ts'
+import { operationsOf } from '../../roles/operations/define.ts'
+import { type BatchResult, batchResult, type EditResult, editResult } from '../api/bodies.ts'
+import { type BatchEdit, batchEdit, type ItemRequest, itemRequest } from '../api/item-requests.ts'
+import { editMessage, newItemMessage } from '../server/items/messages.ts'
+import type { SellerServer } from '../server/options.ts'
+
+const define = operationsOf<SellerServer>('Items')
 
 const sizeLimit = `${batchLimits.items} items in at most ${batchLimits.bytes / 1024} KiB`
 
@@ -26,22 +33,44 @@ const unchecked = <Entry>(entry: string) =>
     .min(1, { error: `must have an ${entry}` })
     .max(batchLimits.items, { error: `must have at most ${batchLimits.items} ${entry}s` })
 
-export function createItems(currency: string) {
-  const price = { amount: 1999, currency }
+/** How many problems of one entry the answer names. */
+const PROBLEMS_MAX = 10
+
+/** `resultsOf` has one result for each entry: `done` gets the place among the valid ones. */
+function checkEach<Entry>(rules: z.ZodType<Entry>, given: readonly unknown[]) {
+  const checked = given.map((one) => {
+    const errors: FieldProblem[] = []
+    return { entry: parse(rules, givenFields(one), errors), errors }
+  })
+  const invalid = (errors: FieldProblem[]) => ({ status: 'invalid' as const, errors })
+  return {
+    valid: checked.flatMap(({ entry }) => (entry === undefined ? [] : [entry])),
+    resultsOf<Done>(refused: readonly Refused__Output[], done: (place: number) => Done) {
+      const refusals = new Map(refused.map(({ place, ...problem }) => [place, problem]))
+      let place = -1
+      return checked.map(({ entry, errors }) => {
+        if (entry === undefined) return invalid(errors.slice(0, PROBLEMS_MAX))
+        place += 1
+        const refusal = refusals.get(place)
+        return refusal ? invalid([refusal]) : done(place)
+      })
+    },
+  }
+}
+
+export const createItems = define.perServer(({ groups, config }) => {
+  const rules = itemRequest(config)
+  const price = { amount: 1999, currency: config.currency }
   const example = { name: 'Red shoe', category: 3, keywords: [], condition: 'new', price }
   const items = unchecked<ItemRequest>('item').meta({
     description: 'Each is like the body of POST /v1/items.',
     examples: [[{ ...example, quantity: 5, sku: 'SHOE-42' }]],
   })
-  return defineOperation({
-    method: 'post',
-    path: '/v1/items/batch',
-    id: 'createItems',
-    tag: 'Items',
+  return define({
+    route: 'POST /v1/items/batch',
     summary: 'Put many items up for sale',
     description: aboutBatches,
-    session: true,
-    idempotent: true,
+    step: 'create',
     body: z.strictObject({ items }),
     replies: {
       200: {
@@ -49,9 +78,23 @@ export function createItems(currency: string) {
         schema: z.object({ results: z.array(batchResult) }),
       },
     },
-    problems: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
+    problems: ['QUANTITY_LIMIT'],
+    restricted: true,
+    async run({ body, deadline, accountId: sellerId, context }) {
+      const { valid, resultsOf } = checkEach(rules, body.items)
+      const limits = { itemsMax: config.itemsMax, nameMax: config.itemLimits.itemNameMax }
+      const request = { context, sellerId, ...limits, items: valid.map(newItemMessage) }
+      const reply =
+        valid.length > 0 ? await groups.products.createItems(request, { deadline }) : undefined
+      const existing = new Set(reply?.existing)
+      const results: BatchResult[] = resultsOf(reply?.refused ?? [], (place) => ({
+        status: existing.has(place) ? 'existing' : 'created',
+        id: reply?.ids[place] ?? '',
+      }))
+      return { body: { results }, replayed: reply?.replayed ?? false }
+    },
   })
-}
+})
 
 const aboutEdits = `Edits up to ${sizeLimit}. Invalid edits are left out, and the others take effect \
 together. With the other variants of their listings, they may concern 1,000 items. An edit of \
@@ -76,23 +119,40 @@ const edits = unchecked<BatchEdit>('edit').meta({
   examples: [[{ id: '3-1042', name: 'Red running shoe' }]],
 })
 
-export const editItems = defineOperation({
-  method: 'post',
-  path: '/v1/items/edits',
-  id: 'editItems',
-  tag: 'Items',
-  summary: 'Edit many items',
-  description: aboutEdits,
-  session: true,
-  idempotent: true,
-  body: z.strictObject({ edits }),
-  replies: {
-    200: {
-      description: 'One result for each edit, in their order',
-      schema: z.object({ results: z.array(editResult) }),
+export const editItems = define.perServer(({ groups, config }) => {
+  const rules = batchEdit(config)
+  return define({
+    route: 'POST /v1/items/edits',
+    summary: 'Edit many items',
+    description: aboutEdits,
+    step: 'edit',
+    body: z.strictObject({ edits }),
+    replies: {
+      200: {
+        description: 'One result for each edit, in their order',
+        schema: z.object({ results: z.array(editResult) }),
+      },
     },
-  },
-  problems: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
+    problems: ['QUANTITY_LIMIT'],
+    restricted: true,
+    async run({ body, deadline, accountId: sellerId, context }) {
+      const { valid, resultsOf } = checkEach(rules, body.edits)
+      const request = {
+        context,
+        sellerId,
+        nameMax: config.itemLimits.itemNameMax,
+        picturesMaxBytes: config.picturesMaxBytes,
+        edits: valid.map(({ id, ifPrice, ...edit }) => ({
+          ...editMessage(id, edit),
+          ...(ifPrice && { ifPrice }),
+        })),
+      }
+      const reply =
+        valid.length > 0 ? await groups.products.editItems(request, { deadline }) : undefined
+      const results: EditResult[] = resultsOf(reply?.refused ?? [], () => ({ status: 'edited' }))
+      return { body: { results }, replayed: reply?.replayed ?? false }
+    },
+  })
 })
 
 const aboutRemoval = `Buyers no longer find them, and their SKUs are free again. Their sales stay, \
@@ -104,16 +164,17 @@ const ids = unchecked<string>('id')
 
 const removed = fromZero.meta({ examples: [1] })
 
-export const removeItems = defineOperation({
-  method: 'post',
-  path: '/v1/items/removals',
-  id: 'removeItems',
-  tag: 'Items',
+export const removeItems = define({
+  route: 'POST /v1/items/removals',
   summary: 'Remove items for good',
   description: aboutRemoval,
-  session: true,
-  idempotent: true,
+  step: 'remove',
   body: z.strictObject({ ids }),
   replies: { 200: { description: 'How many were removed', schema: z.object({ removed }) } },
-  problems: ['STILL_IN_STORES', 'IDEMPOTENCY_MISMATCH'],
+  problems: ['STILL_IN_STORES'],
+  async run({ body, deadline, accountId: sellerId, context }, { groups }) {
+    const request = { context, sellerId, itemIds: body.ids }
+    const { removed, replayed } = await groups.products.removeItems(request, { deadline })
+    return { body: { removed }, replayed }
+  },
 })

@@ -1,8 +1,18 @@
-/** The REST operations for following a seller's items and sales. */
+/** The REST operation for the feed of a seller's own items and sales, in pages or as a stream. */
+import type { Request } from 'express'
 import { z } from 'zod'
-import { defineOperation } from '../../platform/http/operation.ts'
+import { AppError } from '../../common/errors.ts'
+import type { Page } from '../../db-products/api.ts'
+import { alreadySent } from '../../platform/http/operation.ts'
 import * as field from '../../roles/api/fields.ts'
+import { operationsOf } from '../../roles/operations/define.ts'
+import { pageBody } from '../../roles/server/wire.ts'
 import { changePage, eventStreamType } from '../api/change-bodies.ts'
+import { changeBody, sendEvents } from '../server/changes/event-stream.ts'
+import { Watchers } from '../server/changes/watchers.ts'
+import type { SellerServer } from '../server/options.ts'
+
+const define = operationsOf<SellerServer>('Changes')
 
 const description = `Without a cursor you get your items and sales as they are now, then every change.
 Apply them in order, store the \`cursor\`, and go on with it at any server.
@@ -28,18 +38,44 @@ const headers = z.object({
   'Last-Event-ID': z.string().meta({ description: 'Counts instead of `cursor`.' }).optional(),
 })
 
-export const listChanges = defineOperation({
-  method: 'get',
-  path: '/v1/changes',
-  id: 'listChanges',
-  tag: 'Changes',
-  summary: 'Follow your items and sales as they change',
-  description,
-  session: true,
-  query,
-  headers,
-  replies: {
-    200: { description: 'The next changes', schema: changePage, otherType: eventStreamType },
-  },
-  problems: ['CURSOR_EXPIRED'],
+const checkTimeoutMs = 6_000
+
+export const listChanges = define.perServer(({ feed, sessions }) => {
+  const watchers = new Watchers()
+  return define({
+    route: 'GET /v1/changes',
+    summary: 'Follow your items and sales as they change',
+    description,
+    session: true,
+    query,
+    headers,
+    replies: {
+      200: { description: 'The next changes', schema: changePage, otherType: eventStreamType },
+    },
+    problems: ['CURSOR_EXPIRED'],
+    async run({ request, response, query: { limit, ...given }, deadline }) {
+      const owner = (await sessions.check(request, deadline)).account.id
+      const cursor = request.get('Last-Event-ID') || (given.cursor ?? '')
+      const isStream = request.accepts(['json', eventStreamType]) === eventStreamType
+      const wait = !isStream && given.wait === 'true'
+      if (isStream || wait) watchers.add(owner, response)
+      // Also for a stream, so that a wrong cursor gets a status and not an event.
+      const page = await feed.read({ cursor, owner, limit, wait }, deadline).catch(withFreshStart)
+      if (!isStream || request.method === 'HEAD') return { body: bodyOf(request, page) }
+      const checkSession = () =>
+        sessions.check(request, { ...deadline, atUnixMs: Date.now() + checkTimeoutMs })
+      await sendEvents(response, page, { feed, owner, checkSession })
+      return alreadySent
+    },
+  })
 })
+
+function bodyOf(request: Request, { changes, cursor, phase }: Page) {
+  const next = phase === 'CAUGHT_UP' ? '' : cursor
+  return { ...pageBody(request, changes.map(changeBody), next), cursor }
+}
+
+function withFreshStart(error: unknown): never {
+  if (!(error instanceof AppError && error.code === 'CURSOR_EXPIRED')) throw error
+  throw new AppError(error.code, { message: error.message, details: { next: '/v1/changes' } })
+}

@@ -1,35 +1,28 @@
 /** The REST operations that ship many orders at once: from a list, or from a file. */
 import { z } from 'zod'
 import { orderLimits, shipmentFileLimits } from '../../common/orders/orders.ts'
-import { defineOperation } from '../../platform/http/operation.ts'
-import { fromOne } from '../../roles/api/bodies.ts'
+import { alreadySent } from '../../platform/http/operation.ts'
 import * as field from '../../roles/api/fields.ts'
 import { orderUnits } from '../../roles/api/order-fields.ts'
-import { tracking } from './orders.ts'
+import { pathWithQuery } from '../../roles/api/request.ts'
+import { operationsOf } from '../../roles/operations/define.ts'
+import { FileSender } from '../../roles/server/accounts/file-sender.ts'
+import { sessionOf } from '../../roles/server/writes.ts'
+import { ordersFileName } from '../api/orders-file.ts'
+import { shipmentResult } from '../api/shipment-result.ts'
+import { tracking } from '../api/shipping-fields.ts'
+import type { SellerServer } from '../server/options.ts'
+import { doubtsAbout, pastedProblem } from '../server/shipments/cells.ts'
+import { refused } from '../server/shipments/plan.ts'
+import { readShipmentFile } from '../server/shipments/read-file.ts'
+import { shipAll } from '../server/shipments/ship.ts'
+import { ordersFile } from '../server/shipments/write-file.ts'
 
-const ofOrders = { tag: 'Orders', session: true } as const
+const define = operationsOf<SellerServer>('Orders')
+
 const text = (example: string) => z.string().meta({ examples: [example] })
 
-const result = z
-  .object({
-    line: fromOne.optional().meta({ description: 'Only for a file: where its row is.' }),
-    orderId: fromOne.nullable().meta({ description: 'Null: the row has no valid number.' }),
-    recipient: text('Ada Lovelace').optional(),
-    carrier: text('USPS').nullable(),
-    trackingNumber: text('9400 1000 0000 0000 0000 00').nullable(),
-    outcome: z.enum(['shipped', 'corrected', 'unchanged', 'skipped', 'refused']).meta({
-      description:
-        '`unchanged`: the order has this shipment already. `skipped`: the row of a file has no ' +
-        'tracking number, or repeats another row.',
-    }),
-    detail: text('It was cancelled. Do not ship it.').optional(),
-    warnings: z.array(text('Order 11 has the same tracking number, but another recipient.')),
-  })
-  .meta({ id: 'ShipmentResult' })
-
-export type ShipmentResult = z.infer<typeof result>
-
-const results = z.array(result)
+const results = z.array(shipmentResult)
 
 const dryRun = z
   .enum(['true', 'false'], { error: 'must be true or false' })
@@ -46,15 +39,13 @@ const shipment = z.strictObject({
   ...tracking,
 })
 
-export const shipOrders = defineOperation({
-  ...ofOrders,
-  method: 'post',
-  path: '/v1/shipments',
-  id: 'shipOrders',
+export const shipOrders = define({
+  route: 'POST /v1/shipments',
   summary: 'Ship several orders',
   description:
     'Each is shipped or refused on its own. A repeat needs no key: an order is shipped only if you ' +
     'have not made its shipment `number` yet. Pickups and the units of stores are left alone.',
+  session: true,
   query: z.strictObject({ dryRun }),
   body: z.strictObject({
     shipments: z
@@ -66,40 +57,57 @@ export const shipOrders = defineOperation({
       }),
   }),
   replies: { 200: { description: 'A result for each', schema: z.object({ results }) } },
-})
-
-export const downloadShipments = defineOperation({
-  ...ofOrders,
-  method: 'get',
-  path: '/v1/shipments/file',
-  id: 'downloadShipments',
-  summary: 'Download the orders that you have to ship as CSV, with their addresses',
-  description: 'Oldest first, without pickups. If reading fails midway, the connection is closed.',
-  query: z.strictObject({
-    plain: z
-      .enum(['true', 'false'], { error: 'must be true or false' })
-      .optional()
-      .meta({
-        description:
-          'For a label program: postcodes and phone numbers have no apostrophe, and the file has no ' +
-          'byte order mark. A spreadsheet would drop their zeros. Formulas still get an apostrophe.',
-      }),
-  }),
-  replies: {
-    200: {
-      description:
-        'A CSV file in UTF-8. Unless `plain`, an apostrophe keeps a cell from becoming a number',
-      otherType: 'text/csv',
-      headers: { 'Content-Disposition': 'An attachment, with a name for the file' },
-    },
+  async run({ request, query, body, deadline }, { groups, sessions }) {
+    const { account } = await sessionOf({ request, deadline }, sessions)
+    const job = { groups, sellerId: account.id, deadline, isDryRun: query.dryRun === 'true' }
+    const rows = body.shipments.map((wanted) => {
+      const problem = pastedProblem(wanted.trackingNumber)
+      const warnings = doubtsAbout({ text: wanted.trackingNumber, isNumber: false })
+      return { ...wanted, warnings, ...(problem && { verdict: refused(problem) }) }
+    })
+    return { body: { results: await shipAll(rows, rows, job) } }
   },
 })
 
-export const uploadShipments = defineOperation({
-  ...ofOrders,
-  method: 'post',
-  path: '/v1/shipments/file',
-  id: 'uploadShipments',
+export const downloadShipments = define.perServer(({ groups, sessions }) => {
+  const sender = new FileSender(sessions, 'The file of your orders')
+  return define({
+    route: 'GET /v1/shipments/file',
+    summary: 'Download the orders that you have to ship as CSV, with their addresses',
+    description:
+      'Oldest first, without pickups. If reading fails midway, the connection is closed.',
+    session: true,
+    query: z.strictObject({
+      plain: z
+        .enum(['true', 'false'], { error: 'must be true or false' })
+        .optional()
+        .meta({
+          description:
+            'For a label program: postcodes and phone numbers have no apostrophe, and the file has no ' +
+            'byte order mark. A spreadsheet would drop their zeros. Formulas still get an apostrophe.',
+        }),
+    }),
+    replies: {
+      200: {
+        description:
+          'A CSV file in UTF-8. Unless `plain`, an apostrophe keeps a cell from becoming a number',
+        otherType: 'text/csv',
+        headers: { 'Content-Disposition': 'An attachment, with a name for the file' },
+      },
+    },
+    async run(call) {
+      const isPlain = call.query.plain === 'true'
+      await sender.send(call, ({ account, withDeadline }) => ({
+        name: ordersFileName(isPlain),
+        text: ordersFile({ sellerId: account.id, isPlain }, groups, withDeadline),
+      }))
+      return alreadySent
+    },
+  })
+})
+
+export const uploadShipments = define({
+  route: 'POST /v1/shipments/file',
   summary: 'Ship the orders for which a file has tracking numbers',
   description:
     'The file is CSV or .xlsx, with the columns `Order` and `Tracking number`, and perhaps ' +
@@ -108,6 +116,7 @@ export const uploadShipments = defineOperation({
     `${shipmentFileLimits.rows} rows. A request handles ${orderLimits.atOnce} of them. A repeat ` +
     'ships nothing twice, and another number for a parcel that is shipped corrects it. But a ' +
     'number that a spreadsheet has spoilt never replaces the whole one.',
+  session: true,
   query: z.strictObject({
     dryRun,
     skip: field
@@ -134,5 +143,14 @@ export const uploadShipments = defineOperation({
           .meta({ description: 'Send the same file there for the next rows. Null: that was all.' }),
       }),
     },
+  },
+  async run({ request, query, body, deadline }, { groups, sessions }) {
+    const { account } = await sessionOf({ request, deadline }, sessions)
+    const job = { groups, sellerId: account.id, deadline, isDryRun: query.dryRun === 'true' }
+    const { rows, ignoredColumns } = await readShipmentFile(Buffer.from(body.base64, 'base64'))
+    const end = query.skip + orderLimits.atOnce
+    const results = await shipAll(rows.slice(query.skip, end), rows, job)
+    const next = end < rows.length ? pathWithQuery(request.path, { ...query, skip: end }) : null
+    return { body: { results, ...(ignoredColumns.length > 0 && { ignoredColumns }), next } }
   },
 })

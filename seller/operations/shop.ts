@@ -8,13 +8,23 @@ import {
   shopTextLimits,
 } from '../../common/shops.ts'
 import { textProblem } from '../../common/unicode.ts'
-import { defineOperation } from '../../platform/http/operation.ts'
+import type { Reply } from '../../platform/http/operation.ts'
+import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import { orNull } from '../../roles/api/bodies.ts'
 import { emailProblem, tidyEmail } from '../../roles/api/email-address.ts'
 import * as field from '../../roles/api/fields.ts'
 import { formText } from '../../roles/api/order-fields.ts'
-import { shop } from '../../roles/api/shops.ts'
-import { pictureUpload } from './items.ts'
+import { shop, type ShopBody } from '../../roles/api/shops.ts'
+import { operationsOf } from '../../roles/operations/define.ts'
+import { waitsForApproval } from '../../roles/server/add-operations.ts'
+import { readWholeShop, shopBody } from '../../roles/server/shops.ts'
+import { given } from '../../roles/server/wire.ts'
+import { afterWrite, type Call, sessionOf } from '../../roles/server/writes.ts'
+import { pictureUpload } from '../api/item-requests.ts'
+import { readLogo } from '../pictures/read.ts'
+import type { SellerServer } from '../server/options.ts'
+
+const define = operationsOf<SellerServer>('Account')
 
 const paragraphs = (max: number, example: string) =>
   z
@@ -61,31 +71,53 @@ const change = z
   })
 
 const ofShop = {
-  path: '/v1/shop',
-  tag: 'Account',
   session: true,
   replies: { 200: { description: 'Your shop', schema: shop } },
 } as const
 
-const write = { ...ofShop, idempotent: true, problems: ['IDEMPOTENCY_MISMATCH'] } as const
+async function ownShop(call: Call, { groups, sessions }: SellerServer): Promise<ShopBody> {
+  const { account } = await sessionOf(call, sessions)
+  const found = await readWholeShop(groups.customers, account.id, call.deadline)
+  return found ? shopBody(found) : { sellerId: account.id, name: account.name }
+}
 
-export const showOwnShop = defineOperation({
+async function replyWithShop(
+  call: Call,
+  options: SellerServer,
+  { replayed }: { readonly replayed: boolean },
+): Promise<Reply<ShopBody>> {
+  return { body: await afterWrite(() => ownShop(call, options)), replayed }
+}
+
+export const showOwnShop = define({
   ...ofShop,
-  method: 'get',
-  id: 'showOwnShop',
+  route: 'GET /v1/shop',
   summary: 'Show what you have published about your shop',
+  run: async (call, options) => ({ body: await ownShop(call, options) }),
 })
 
-export const changeShop = defineOperation({
-  ...write,
-  method: 'patch',
-  id: 'changeShop',
+export const changeShop = define({
+  ...ofShop,
+  route: 'PATCH /v1/shop',
   summary: 'Rename your shop, or change what its page says. All of it is public',
   description:
     'Fields that are left out stay as they are. An empty text removes one. The name is that ' +
     'of your account.',
+  step: 'shop',
   body: change,
-  problems: [...write.problems, 'QUANTITY_LIMIT'],
+  problems: ['QUANTITY_LIMIT'],
+  restricted: { unless: waitsForApproval },
+  async run(call, options) {
+    const { accountId: sellerId, context, deadline } = call
+    const { name, dispatchDays: days, ...texts } = call.body
+    const page = {
+      ...given(texts),
+      ...(days !== undefined && { dispatchDays: days === '' ? -1 : days }),
+    }
+    const wanted = { context, sellerId, ...given({ name }), page }
+    const reply = await options.groups.customers.changeShop(wanted, { deadline })
+    return await replyWithShop(call, options, reply)
+  },
 })
 
 const nameCheck = z
@@ -101,11 +133,9 @@ const nameCheck = z
 
 export type NameCheckBody = z.infer<typeof nameCheck>
 
-export const checkShopName = defineOperation({
+export const checkShopName = define({
   ...ofShop,
-  method: 'get',
-  path: '/v1/shop/name-check',
-  id: 'checkShopName',
+  route: 'GET /v1/shop/name-check',
   summary: "Find out whether a name looks like another shop's, or the marketplace's",
   description:
     'Such a name is not refused, but the operator reviews it. Without `name`, it checks your ' +
@@ -115,25 +145,45 @@ export const checkShopName = defineOperation({
   replies: {
     200: { description: 'What it looks like. Both are null if nothing', schema: nameCheck },
   },
+  async run(call, { groups, sessions, settings }) {
+    const { id: sellerId } = (await sessionOf(call, sessions)).account
+    const { name: marketplaceName } = await settings.current()
+    const context = { address: clientAddressOf(call.request), accountId: sellerId }
+    const request = { context, sellerId, name: call.query.name ?? '', marketplaceName }
+    const found = await groups.customers.checkShopName(request, { deadline: call.deadline })
+    const marketplace = found.isLikeMarketplace ? marketplaceName : null
+    const shop = found.other ? { sellerId: found.other.sellerId, name: found.other.name } : null
+    return { body: { marketplace, shop } }
+  },
 })
 
-export const setShopLogo = defineOperation({
-  ...write,
-  method: 'put',
-  path: '/v1/shop/logo',
-  id: 'setShopLogo',
+const ofLogo = { ...ofShop, step: 'shop logo' } as const
+
+export const setShopLogo = define({
+  ...ofLogo,
+  route: 'PUT /v1/shop/logo',
   summary: 'Set the logo of your shop',
   description:
     `Takes JPEG, PNG or WebP of at most ${SHOP_LOGO_MAX_BYTES / 1024} KiB. Instead of JSON you ` +
     'can send the file itself, with a `Content-Type` such as `image/png`. Metadata such as a ' +
     'GPS position is removed.',
   body: pictureUpload,
+  restricted: { unless: waitsForApproval },
+  async run(call, options) {
+    const { body, accountId: sellerId, context, deadline } = call
+    const wanted = { context, sellerId, logo: readLogo(body.base64, SHOP_LOGO_MAX_BYTES) }
+    const reply = await options.groups.customers.setShopLogo(wanted, { deadline })
+    return await replyWithShop(call, options, reply)
+  },
 })
 
-export const removeShopLogo = defineOperation({
-  ...write,
-  method: 'delete',
-  path: '/v1/shop/logo',
-  id: 'removeShopLogo',
+export const removeShopLogo = define({
+  ...ofLogo,
+  route: 'DELETE /v1/shop/logo',
   summary: 'Remove the logo of your shop',
+  async run(call, options) {
+    const { accountId: sellerId, context, deadline } = call
+    const reply = await options.groups.customers.setShopLogo({ context, sellerId }, { deadline })
+    return await replyWithShop(call, options, reply)
+  },
 })

@@ -1,9 +1,20 @@
-/** The REST operations for tills. They need the key of a store, and no session. */
+/**
+ * The REST operations for tills. They need the key of a store, and no session. Addresses have a route
+ * of their own, because reports must flow without the customers group.
+ */
 import { z } from 'zod'
-import { reportIdPattern, storeLimits, TILL_HEADER } from '../../common/stores.ts'
-import { defineOperation } from '../../platform/http/operation.ts'
+import { AppError } from '../../common/errors.ts'
+import { parsePurchaseId } from '../../common/ids.ts'
+import { reportIdPattern, storeLimits, TILL_HEADER, type TillNote } from '../../common/stores.ts'
 import * as field from '../../roles/api/fields.ts'
+import { operationsOf } from '../../roles/operations/define.ts'
+import { noteFields, recipientFields } from '../../roles/server/order-bodies.ts'
+import { bearerToken, tokenHash } from '../../roles/server/sessions.ts'
 import { tillAddress, tillAnswer, tillNote, tillRequest } from '../api/store-bodies.ts'
+import type { SellerServer } from '../server/options.ts'
+import { answerTill } from '../server/stores/reports.ts'
+
+const define = operationsOf<SellerServer>('Tills')
 
 const aboutReports = `Send the key of the store as \`Authorization: Bearer …\`.
 
@@ -30,11 +41,8 @@ const tillId = z
     examples: ['5f2b9c0de1a47386'],
   })
 
-export const sendReports = defineOperation({
-  method: 'post',
-  path: '/v1/stores/{id}/reports',
-  id: 'sendReports',
-  tag: 'Tills',
+export const sendReports = define({
+  route: 'POST /v1/stores/{id}/reports',
   summary: 'Report what has happened at a till, and get the news of its store',
   description: aboutReports,
   params: z.strictObject({ id: field.storeId }),
@@ -44,7 +52,18 @@ export const sendReports = defineOperation({
     200: { description: 'All reports are taken, or none after a restore', schema: tillAnswer },
   },
   problems: ['UNAUTHENTICATED'],
+  async run({ request, params, body, deadline }, { groups }) {
+    const till = { storeId: params.id, keyHash: tokenHash(bearerToken(request)).toString('hex') }
+    const tillId = tillIdIn(request.get(TILL_HEADER))
+    return { body: await answerTill(groups.products, { ...till, tillId, ...body }, deadline) }
+  },
 })
+
+function tillIdIn(header: string | undefined): string {
+  if (header === undefined || reportIdPattern.test(header)) return header ?? ''
+  const message = 'must be 8 to 32 digits and small letters'
+  throw new AppError('INVALID_ARGUMENT', { fields: [{ path: TILL_HEADER, message }] })
+}
 
 const aboutAddresses = `Send the key of the store as \`Authorization: Bearer …\`.
 
@@ -59,14 +78,31 @@ const addresses = z.object({
     .optional(),
 })
 
-export const listTillAddresses = defineOperation({
-  method: 'get',
-  path: '/v1/stores/{id}/addresses',
-  id: 'listTillAddresses',
-  tag: 'Tills',
+export const listTillAddresses = define({
+  route: 'GET /v1/stores/{id}/addresses',
   summary: 'List where the orders go that a store has accepted, and their notes',
   description: aboutAddresses,
   params: z.strictObject({ id: field.storeId }),
   replies: { 200: { description: 'All of them', schema: addresses } },
   problems: ['UNAUTHENTICATED'],
+  async run({ request, params, deadline }, { groups: { products, customers } }) {
+    const till = { storeId: params.id, keyHash: tokenHash(bearerToken(request)).toString('hex') }
+    const { parts, accepted, sellerId } = await products.listTillAddresses(till, { deadline })
+    const ids = [...new Set(parts.map(({ addressId }) => addressId))]
+    const notesOf = [...new Set(accepted.flatMap((one) => parsePurchaseId(one.purchaseId) ?? []))]
+    const { addresses = [], notes: written = [] } =
+      ids.length + notesOf.length === 0
+        ? {}
+        : await customers.getAddresses({ context: {}, ids, notesOf }, { deadline })
+    const items = parts.flatMap(({ id, offer, addressId }) => {
+      const recipient = addresses.find((one) => one.id === addressId)?.recipient
+      return recipient ? { id, offer, ...recipientFields(recipient) } : []
+    })
+    const notes = accepted.map(({ id, offer, purchaseId, isPickup }): TillNote => {
+      const found = written.find((one) => one.purchaseId === purchaseId)
+      const { collector, note } = found ? noteFields({ sellerId, pickup: isPickup }, found) : {}
+      return { id, offer, collector, note }
+    })
+    return { body: { items, notes } }
+  },
 })

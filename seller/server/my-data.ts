@@ -1,37 +1,33 @@
 /** The download of all that the marketplace keeps about a seller. */
 import { z } from 'zod'
 import type { JsonList__Output } from '../../db-products/api.ts'
-import type { Api } from '../../platform/http/api.ts'
-import { account, fromOne, holiday, orNull, rating } from '../../roles/api/bodies.ts'
+import { fromOne, holiday, orNull, rating } from '../../roles/api/bodies.ts'
 import { order, shippingTerms } from '../../roles/api/orders.ts'
 import { wholeShop } from '../../roles/api/shops.ts'
 import {
-  addDownload,
   listPart,
-  type Part,
+  type Parts,
   pagedEntries,
-  type Reader,
   valuePart,
 } from '../../roles/server/accounts/download.ts'
+import type { Reader } from '../../roles/server/accounts/file-sender.ts'
 import { orderBody } from '../../roles/server/order-bodies.ts'
 import { shippingBody } from '../../roles/server/shipping-body.ts'
 import { readWholeShopBody } from '../../roles/server/shops.ts'
-import { accountBody, ratingBody } from '../../roles/server/wire.ts'
+import { ratingBody } from '../../roles/server/wire.ts'
 import { catalogueItem, sale } from '../api/bodies.ts'
 import * as money from '../api/money-bodies.ts'
 import { receipt, stock, store } from '../api/store-bodies.ts'
 import { catalogueBody } from './items/catalogue.ts'
 import { balanceBody, bankBody, entryBody, legalBody, payoutBody } from './money/messages.ts'
 import type { SellerOptions } from './options.ts'
-import { saleBody } from './sales.ts'
+import { saleBody } from './sale-refund.ts'
 
-export function addMyData(api: Api, options: SellerOptions): void {
-  const view = { body: accountBody, schema: account }
-  const parts = { ...onlineParts(options), ...partsOfStores(options), ...moneyParts(options) }
-  addDownload(api, options, view, parts)
+export function dataParts(options: SellerOptions): Parts {
+  return { ...onlineParts(options), ...partsOfStores(options), ...moneyParts(options) }
 }
 
-function onlineParts({ groups, config }: SellerOptions): Record<string, Part> {
+function onlineParts({ groups, config }: SellerOptions): Parts {
   const { customers, products } = groups
   return {
     shop: valuePart(wholeShop, ({ account, withDeadline }) =>
@@ -75,7 +71,7 @@ function onlineParts({ groups, config }: SellerOptions): Record<string, Part> {
 
 const entriesOf = ({ json }: JsonList__Output): object[] => json.map((entry) => JSON.parse(entry))
 
-function partsOfStores({ groups: { products } }: SellerOptions): Record<string, Part> {
+function partsOfStores({ groups: { products } }: SellerOptions): Parts {
   const receiptOfStore = z.object({ storeId: fromOne, ...receipt.shape })
   return {
     stores: listPart(store, async function* ({ account, withDeadline }) {
@@ -102,7 +98,7 @@ function partsOfStores({ groups: { products } }: SellerOptions): Record<string, 
   }
 }
 
-function moneyParts({ groups: { products }, config }: SellerOptions): Record<string, Part> {
+function moneyParts({ groups: { products }, config }: SellerOptions): Parts {
   const { currency } = config
   const balanceOf = ({ account, withDeadline }: Reader) =>
     products.getBalance({ sellerId: account.id }, withDeadline())

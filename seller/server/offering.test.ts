@@ -3,7 +3,6 @@ import { AppError } from '../../common/errors.ts'
 import type { Account__Output } from '../../db-customers/api.ts'
 import { account, fakeGroups, goodSession, item } from '../../roles/testing/fake-groups.ts'
 import { sellerServer } from '../testing/serve.ts'
-import { offering } from './offering.ts'
 
 const price = { amount: 100, currency: 'USD' }
 const lamp = { name: 'Lamp', category: 3, keywords: [], condition: 'new', price, quantity: 1 }
@@ -21,6 +20,22 @@ const offers: readonly Write[] = [
   ['post', '/v1/items/3-1/pictures', { base64: 'AAAA' }],
   ['delete', '/v1/items/3-1/picture'],
   ['post', '/v1/stores/1/stock', { itemId: '3-1', online: 1 }],
+]
+
+const offering = [
+  'createItem',
+  'createItems',
+  'changePrice',
+  'editItems',
+  'changeUnits',
+  'setPicture',
+  'addPicture',
+  'removePicture',
+  'startHoliday',
+  'setStock',
+  'setShipping',
+  'changeShop',
+  'setShopLogo',
 ]
 
 /** The products group refuses everything with a code of its own, which shows that it was asked. */
@@ -79,5 +94,5 @@ it('each write about items but their removal and a holiday’s end is restricted
   const idsOf = (some: readonly Described[]) => some.map(({ operationId }) => operationId)
   const free = writes.filter((one) => one.tags.includes('Items') && !saysSo(one))
   expect(idsOf(free)).toEqual(['removeItems', 'endHoliday'])
-  expect(idsOf(writes.filter(saysSo))).toEqual(expect.arrayContaining(Object.keys(offering)))
+  expect(idsOf(writes.filter(saysSo))).toEqual(expect.arrayContaining(offering))
 })

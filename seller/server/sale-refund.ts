@@ -1,10 +1,18 @@
-/** The refund of a sale to one of our buyers. Its order decides it, if it has one. */
+/** Shows a sale, and refunds one to our own buyer. Its order decides that, if it has one. */
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { RefundReply__Output } from '../../db-customers/api.ts'
-import type { Order__Output } from '../../db-products/api.ts'
+import type { Order__Output, Sale__Output } from '../../db-products/api.ts'
 import type { Groups, WriteContext } from '../../roles/server/groups.ts'
 import { findRefund, refundAtOrder } from '../../roles/server/refunds.ts'
+import { moneyOf, timeOf } from '../../roles/server/wire.ts'
+import type { SaleBody } from '../api/bodies.ts'
+
+export function saleBody(sale: Sale__Output): SaleBody {
+  const { purchaseId, itemId, name, quantity, refunded, returned } = sale
+  const [id, price, soldAt] = [String(sale.id), moneyOf(sale.price), timeOf(sale.soldAtMs)]
+  return { id, purchaseId, itemId, name, quantity, price, soldAt, refunded, returned }
+}
 
 type SaleRefund = {
   readonly refundId: string

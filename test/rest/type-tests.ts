@@ -4,17 +4,16 @@
  */
 import { expectTypeOf } from 'vitest'
 import { z } from 'zod'
-import * as cart from '../../buyer/operations/cart.ts'
+import type * as cart from '../../buyer/operations/cart.ts'
 import type { OfficeClient } from '../../office/api/client.ts'
 import { operationsOf } from '../../office/work/define.ts'
-import type { Api } from '../../platform/http/api.ts'
 import { type AnswerOf, defineOperation } from '../../platform/http/operation.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
+import { operationsOf as roleOperationsOf } from '../../roles/operations/define.ts'
 import type * as shared from '../../roles/operations/orders.ts'
-import type { OrderBody } from '../../roles/api/orders.ts'
+import { type OrderBody, order as schema } from '../../roles/api/orders.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
-import * as orders from '../../seller/operations/orders.ts'
-import { endOrder } from '../../seller/operations/stores.ts'
+import type * as orders from '../../seller/operations/orders.ts'
 
 export function declarations() {
   const show = { method: 'get', id: 'show', tag: 'Tests', summary: 'Show', replies: {} } as const
@@ -28,33 +27,52 @@ export function declarations() {
   defineOperation({ ...show, path: '/v1/things', sesion: true })
 }
 
-export function handlers(api: Api, order: OrderBody) {
-  api.operation(orders.shipOrder, async ({ params, body }) => {
-    expectTypeOf(params.id).toEqualTypeOf<number>()
-    expectTypeOf(body.carrier).toEqualTypeOf<string>()
-    // @ts-expect-error The request has no such field.
-    body.courier
-    return { status: 201, body: order }
+export function handlers(order: OrderBody, shown: AnswerOf<typeof cart.showCart>) {
+  const define = roleOperationsOf<object>('Tests')
+  const ship = {
+    route: 'POST /v1/things/{id}',
+    summary: 'Ship',
+    params: z.strictObject({ id: z.string().transform(Number) }),
+    body: z.strictObject({ carrier: z.string().default('') }),
+    replies: { 201: { description: 'It', schema } },
+  } as const
+  define({
+    ...ship,
+    async run(call) {
+      expectTypeOf(call.params.id).toEqualTypeOf<number>()
+      expectTypeOf(call.body.carrier).toEqualTypeOf<string>()
+      // @ts-expect-error The request has no such field.
+      call.body.courier
+      // @ts-expect-error Without a step, nobody has checked the session.
+      call.accountId
+      return { status: 201, body: order }
+    },
   })
+  const run = async () => ({ status: 201, body: order }) as const
+  define({ ...ship, run })
+  // @ts-expect-error The path has another name.
+  define({ ...ship, route: 'POST /v1/things/{name}', run })
+  // @ts-expect-error No schema checks the id.
+  define({ route: 'GET /v1/things/{id}', summary: 'Show', replies: ship.replies, run })
+  // @ts-expect-error A misspelt property.
+  define({ ...ship, restrcted: true, run })
   // @ts-expect-error A wrong body.
-  api.operation(orders.shipOrder, async () => ({ status: 201, body: 'nonsense' }))
+  define({ ...ship, run: async (_) => ({ status: 201, body: 'nonsense' }) })
   // @ts-expect-error A wrong field in the body.
-  api.operation(orders.shipOrder, async () => ({ status: 201, body: { ...order, state: 'lost' } }))
-  // @ts-expect-error No body.
-  api.operation(orders.shipOrder, async () => ({ status: 201 }))
-  // @ts-expect-error A wrong status.
-  api.operation(orders.shipOrder, async () => ({ status: 299, body: order }))
-  // @ts-expect-error Without a status it would be 200.
-  api.operation(orders.shipOrder, async () => ({ body: order }))
-
-  api.operation(endOrder, async () => ({ replayed: true }))
-  // @ts-expect-error 204 has no body.
-  api.operation(endOrder, async () => ({ body: order }))
-
-  const shown = {} as AnswerOf<typeof cart.showCart>
-  api.operation(cart.showCart, async () => ({ body: shown }))
+  define({ ...ship, run: async (_) => ({ status: 201, body: { ...order, state: 'lost' } }) })
   // @ts-expect-error The body of another operation.
-  api.operation(cart.showCart, async () => ({ body: order }))
+  define({ ...ship, run: async (_) => ({ status: 201, body: shown }) })
+  // @ts-expect-error No body.
+  define({ ...ship, run: async (_) => ({ status: 201 }) })
+  // @ts-expect-error A wrong status.
+  define({ ...ship, run: async (_) => ({ status: 299, body: order }) })
+  // @ts-expect-error Without a status it would be 200.
+  define({ ...ship, run: async (_) => ({ body: order }) })
+
+  const end = { ...ship, replies: { 204: { description: 'It has ended' } } }
+  define({ ...end, run: async (_) => ({ replayed: true }) })
+  // @ts-expect-error 204 has no body.
+  define({ ...end, run: async (_) => ({ body: order }) })
 }
 
 export function officeDeclarations() {
@@ -78,7 +96,7 @@ export function officeDeclarations() {
 }
 
 export async function clients(api: ApiClient, { call: office }: OfficeClient) {
-  const { call } = typedCalls<typeof orders & typeof shared & typeof cart>(api)
+  const { call } = typedCalls<typeof orders | typeof shared | typeof cart>(api)
   const params = { id: 7 }
   const shipped = await call('POST /v1/orders/{id}/shipments', { params, body: { carrier: 'UPS' } })
   expectTypeOf(shipped).toEqualTypeOf<OrderBody>()

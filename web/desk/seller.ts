@@ -2,6 +2,8 @@
 import { batch, signal } from '@preact/signals'
 import { createSellerClient } from '../../seller/api.ts'
 import type { ChangeBody } from '../../seller/api/change-bodies.ts'
+import type { SellerOperations } from '../../seller/operations/all.ts'
+import { callsOf } from '../../roles/api/account-client.ts'
 import type { ItemBody } from '../../roles/api/bodies.ts'
 import { sleep } from '../kit/client-runtime.ts'
 import { toast } from '../kit/frame.tsx'
@@ -11,6 +13,8 @@ import { loadWithheldPicturesAs } from '../kit/withheld.ts'
 import { abridged, hasCode, isolated } from '../kit/words.ts'
 
 export const seller = createSellerClient(clientOptions)
+/** Calls any operation by its route. */
+export const { call } = callsOf<SellerOperations>(seller)
 export const session = new Session('seller', seller)
 loadWithheldPicturesAs(seller)
 

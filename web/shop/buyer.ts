@@ -1,6 +1,8 @@
 /** What all pages of the shop share: the client, the session and the cart. */
 import { signal } from '@preact/signals'
 import { type CartBody, type CartLineBody, createBuyerClient } from '../../buyer/api.ts'
+import type { BuyerOperations } from '../../buyer/operations/all.ts'
+import { callsOf } from '../../roles/api/account-client.ts'
 import { toast } from '../kit/frame.tsx'
 import { Cancelled } from '../kit/loading.tsx'
 import { clientOptions } from '../kit/market.ts'
@@ -12,6 +14,8 @@ import { sharedValue } from './cart/shared-value.ts'
 import { cutOffServer, paused, watchCall, watchForPause } from './pause.ts'
 
 export const buyer = createBuyerClient({ ...clientOptions, onCall: watchCall })
+/** Calls any operation by its route. */
+export const { call } = callsOf<BuyerOperations>(buyer)
 export const session = new Session('buyer', buyer, watchForPause)
 
 /** As it was last seen. */

@@ -10,7 +10,7 @@ import type { Api } from '../../../platform/http/api.ts'
 import { idempotencyOf } from '../../../platform/http/idempotency.ts'
 import { beginWaiting } from '../../../platform/http/limits.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import { problemsOfProvider } from '../../operations/purchases.ts'
+import { problemsOfProvider } from '../../operations/buy.ts'
 import {
   findOpened,
   type Open,

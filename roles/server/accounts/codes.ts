@@ -9,6 +9,9 @@ import { plural } from '../../../common/plural.ts'
 import { deriveKey, equalSecrets, signText } from '../../../platform/secrets/cluster-key.ts'
 import type { RoleOptions } from '../process.ts'
 
+/** Resolves once the mail server has taken the email. MAIL_UNAVAILABLE, INVALID_ARGUMENT. */
+export type SendCode = (mail: { readonly to: string; readonly code: string }) => Promise<void>
+
 /** `id`: of the count of its tries. `expiresAtMs` is in the time of the customers group. */
 type Issued = { readonly email: string; readonly id: string; readonly expiresAtMs: number }
 

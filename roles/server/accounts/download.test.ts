@@ -4,13 +4,13 @@ import { text } from 'node:stream/consumers'
 import { expect, it } from 'vitest'
 import { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
-import { account } from '../../api/bodies.ts'
 import { shopConfig } from '../../config.ts'
+import * as download from '../../operations/download.ts'
 import { fakeGroups, goodSession } from '../../testing/fake-groups.ts'
 import { roleOptions, serveInTest, testConfig } from '../../testing/role.ts'
 import { TOKEN } from '../../testing/serve.ts'
-import { accountBody } from '../wire.ts'
-import { addDownload, listPart, pagedEntries } from './download.ts'
+import { addOperations, roleServer } from '../add-operations.ts'
+import { listPart, pagedEntries } from './download.ts'
 
 const LONG = 'x'.repeat(100_000)
 
@@ -28,7 +28,7 @@ async function serverWith(pageAt: (index: number) => readonly string[] | undefin
   }
   const words = listPart(z.string(), () => pagedEntries(read, ({ entries }) => entries))
   const { http, url } = await serveInTest('seller', options.config, (api) =>
-    addDownload(api, options, { body: accountBody, schema: account }, { words }),
+    addOperations(api, { ...roleServer(options), dataParts: { words } }, [download]),
   )
   /** Reads nothing of the body. */
   async function begin(): Promise<IncomingMessage> {

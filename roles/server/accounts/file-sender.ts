@@ -7,7 +7,7 @@ import type { Response } from 'express'
 import type { Deadline, RequestDeadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { AddressSlots, clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import { DOWNLOAD_MAX_MS } from '../../api/account-client.ts'
+import { DOWNLOAD_MAX_MS } from '../../api/request.ts'
 import type { Session, Sessions } from '../sessions.ts'
 import type { Call } from './password-check.ts'
 

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import { orderUnits } from '../../../roles/api/order-fields.ts'
 import type { OrderUnits } from '../../../roles/api/orders.ts'
-import { tracking } from '../../operations/orders.ts'
+import { tracking } from '../../api/shipping-fields.ts'
 import { excerpt, RefusedRow } from '../../import/read/report.ts'
 import { isDoubtful, isScientific, mayBeRounded, shapeProblem } from './tracking-numbers.ts'
 

@@ -10,7 +10,7 @@ import type { Order__Output } from '../../../db-products/api.ts'
 import { type Groups, unkeyedContext } from '../../../roles/server/groups.ts'
 import { orderBody, readRecipients } from '../../../roles/server/order-bodies.ts'
 import { afterWrite } from '../../../roles/server/writes.ts'
-import type { ShipmentResult } from '../../api/shipments.ts'
+import type { ShipmentResult } from '../../api/shipment-result.ts'
 import { cautionsFor, type NoChange, type Plan, planFor, refused, type Wanted } from './plan.ts'
 import { trackingKey } from './tracking-numbers.ts'
 

@@ -1,37 +1,9 @@
-/**
- * Handles the operation that tills call all the time. It needs no session, and so no customers
- * group.
- */
+/** Takes the reports of a till, and answers with the news of its store. */
 import { randomUUID } from 'node:crypto'
 import type { Deadline } from '../../../common/deadline.ts'
-import { AppError } from '../../../common/errors.ts'
-import {
-  reportIdPattern,
-  TILL_HEADER,
-  type TillAnswer,
-  type TillRequest,
-  type TillUpdate,
-} from '../../../common/stores.ts'
+import type { TillAnswer, TillRequest, TillUpdate } from '../../../common/stores.ts'
 import { getWholeUpdate } from '../../../db-products/api.ts'
-import type { Api } from '../../../platform/http/api.ts'
 import type { Products } from '../../../roles/server/groups.ts'
-import { bearerToken, tokenHash } from '../../../roles/server/sessions.ts'
-import * as operations from '../../operations/tills.ts'
-import type { SellerOptions } from '../options.ts'
-
-export function addReports(api: Api, { groups }: SellerOptions): void {
-  api.operation(operations.sendReports, async ({ request, params, body, deadline }) => {
-    const till = { storeId: params.id, keyHash: tokenHash(bearerToken(request)).toString('hex') }
-    const tillId = tillIdIn(request.get(TILL_HEADER))
-    return { body: await answerTill(groups.products, { ...till, tillId, ...body }, deadline) }
-  })
-}
-
-function tillIdIn(header: string | undefined): string {
-  if (header === undefined || reportIdPattern.test(header)) return header ?? ''
-  const message = 'must be 8 to 32 digits and small letters'
-  throw new AppError('INVALID_ARGUMENT', { fields: [{ path: TILL_HEADER, message }] })
-}
 
 /** `tillId`: empty, or left out, if the till has not named itself. */
 type Caller = { readonly storeId: number; readonly keyHash: string; readonly tillId?: string }

@@ -3,7 +3,7 @@ import { parse } from 'csv-parse/sync'
 import { expect, it } from 'vitest'
 import { csvOf } from '../../../common/csv.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import type { ShipmentResult } from '../../../seller/api/shipments.ts'
+import type { ShipmentResult } from '../../../seller/api/shipment-result.ts'
 import type { Market } from './market.ts'
 import { inUs, ordered } from './shopping.ts'
 

@@ -4,7 +4,7 @@ import { endingTexts, isEnding, isOverdue } from '../../../roles/api/pickups.ts'
 import { Button, Form, Notice } from '../../kit/components.tsx'
 import { unitsText } from '../../kit/orders.tsx'
 import { timeText } from '../../kit/words.ts'
-import { seller } from '../seller.ts'
+import { call } from '../seller.ts'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
 
 type WaitProps = { readonly order: OrderBody; readonly onEnd: () => void }
@@ -39,7 +39,10 @@ export function EndDialog(props: DecisionProps) {
   const { order, isBusy } = decision
   const what = order.parts.length > 0 ? 'ends when the till confirms it' : 'has ended'
   const end = () =>
-    decision.send((options) => seller.endPickup(order.id, options), `Order ${order.id} ${what}.`)
+    decision.send(
+      (options) => call('POST /v1/orders/{id}/no-show', { params: { id: order.id }, ...options }),
+      `Order ${order.id} ${what}.`,
+    )
   return (
     <DecisionDialog
       title={`End order ${order.id}?`}

@@ -1,5 +1,5 @@
 /** What has become of many shipments, or would. Those that need a look come first. */
-import type { ShipmentResult } from '../../../seller/api/shipments.ts'
+import type { ShipmentResult } from '../../../seller/api/shipment-result.ts'
 import { Notice } from '../../kit/components.tsx'
 import { counted, isolated } from '../../kit/words.ts'
 

@@ -8,7 +8,7 @@ import { Button, Dialog, Form, Notice } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { useAction, useLoad } from '../../kit/loading.tsx'
 import { formProblem, isUndecided, timeText } from '../../kit/words.ts'
-import { buyer, session } from '../buyer.ts'
+import { buyer, call, session } from '../buyer.ts'
 import { Trader } from '../shops/trader.tsx'
 import { ExpectedRefund, Units } from './request.tsx'
 import { withdrawable } from './whereabouts.ts'
@@ -52,7 +52,11 @@ function WithdrawalDialog({ order, onChange, onClose }: Props & { readonly onClo
     run(async () => {
       await session
         .require(() =>
-          buyer.withdrawFromOrder(order.id, { lines }, { idempotencyKey: key.current }),
+          call('POST /v1/orders/{id}/withdrawals', {
+            params: { id: order.id },
+            body: { lines },
+            idempotencyKey: key.current,
+          }),
         )
         .finally(onChange)
       toast('We have received your withdrawal.')

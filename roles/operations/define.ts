@@ -1,0 +1,110 @@
+/**
+ * Declares a REST operation for buyers or sellers, with its handler. The files in the `operations/`
+ * folders export what `define` returns, and roles/server/add-operations.ts serves all of it.
+ *
+ * Clients and pages import the types of those files, and the package ships these types. So the type
+ * that `define` returns leaves the handler out, and such a file exports nothing else whose type names
+ * server code.
+ *
+ * How to add one: "Adding a REST operation" in CONTRIBUTING.md.
+ */
+import type { ZodObject, ZodType } from 'zod'
+import type { Account__Output } from '../../db-customers/api.ts'
+import type { Contract, Operation, PathCheck, ReplyOf } from '../../platform/http/operation.ts'
+import type { RouteInput } from '../../platform/http/route.ts'
+import type { BegunWrite } from '../server/writes.ts'
+
+export const ACCOUNTS_TAG = 'Accounts and sessions'
+
+/** As typed calls name it: `POST /v1/items/{id}/units`. */
+type AnyRoute = `${Uppercase<Operation['method']>} /${string}`
+type MethodOf<Route> = Route extends `${infer Method} ${string}`
+  ? Lowercase<Method> & Operation['method']
+  : never
+type PathOf<Route> = Route extends `${string} /${infer Path}` ? `/${Path}` : never
+
+type Behaviour<Server, Op extends Contract, Step> = {
+  /**
+   * Makes it a write in a session, with an Idempotency-Key. The session is checked before `run`,
+   * which also gets the account's id and the write's context. The step is part of the request id, so
+   * it must never change: a repeat after an upgrade would have a second effect.
+   */
+  readonly step?: Step
+  /**
+   * For a write to a products group, which knows no accounts: refuses an account that is suspended,
+   * not approved yet or being deleted. Each write that offers goods needs it.
+   */
+  readonly restricted?: NoInfer<
+    true | { unless(account: Account__Output, body: RouteInput<Op>['body']): boolean }
+  >
+  /** Without a `step`, it must check the session itself. It can then do so while it reads. */
+  readonly run: NoInfer<
+    (
+      call: RouteInput<Op> & (Step extends string ? BegunWrite : unknown),
+      server: Server,
+    ) => Promise<ReplyOf<Op>>
+  >
+}
+
+/** The fields of a declaration that no type depends on. */
+type Description = Omit<Operation, keyof Contract | 'id' | 'tag'> & {
+  /** Default: the name that it is exported by. It is public: generated clients name methods by it. */
+  readonly id?: string
+  /** Default: that of its file. */
+  readonly tag?: string
+}
+
+type Define<Server> = {
+  <
+    const Route extends AnyRoute,
+    const Replies extends Operation['replies'],
+    Params extends ZodObject | undefined = undefined,
+    Query extends ZodObject | undefined = undefined,
+    Body extends ZodType | undefined = undefined,
+    Step extends string | undefined = undefined,
+  >(
+    declaration: Description & {
+      readonly route: Route
+      readonly params?: Params
+      readonly query?: Query
+      readonly body?: Body
+      readonly replies: Replies
+    } & NoInfer<PathCheck<{ path: PathOf<Route>; params: Params }>> &
+      Behaviour<
+        Server,
+        Contract<MethodOf<Route>, PathOf<Route>, Params, Query, Body, Replies>,
+        Step
+      >,
+  ): NoInfer<Contract<MethodOf<Route>, PathOf<Route>, Params, Query, Body, Replies>>
+  /** For an operation that depends on its server's settings, or keeps a state for each server. */
+  perServer<Op extends Contract>(declare: (server: Server) => Op): (server: never) => Op
+}
+
+/** What `define` really returns. */
+export type Declaration<Server> = Operation & Behaviour<Server, Contract, string>
+
+/** A module lists its exports by name, but routes are tried and documented in the order written. */
+const positions = new WeakMap<object, number>()
+let count = 0
+
+function numbered<Value extends object>(value: Value): Value {
+  positions.set(value, count++)
+  return value
+}
+
+/** Returns the `define` of a file. `Server`: what its handlers work with. */
+export function operationsOf<Server>(tag: string): Define<Server> {
+  function define({ route, ...declaration }: { readonly route: AnyRoute }): object {
+    const [method = '', path] = route.split(' ')
+    return numbered({ method: method.toLowerCase(), path, tag, ...declaration })
+  }
+  return Object.assign(define, { perServer: numbered }) as Define<Server>
+}
+
+/** The operations that a module exports, in the order in which it declares them. */
+export function declarationsIn<Server>(file: object, server: Server): Declaration<Server>[] {
+  return Object.entries(file)
+    .filter(([, value]) => positions.has(value))
+    .sort(([, a], [, b]) => Number(positions.get(a)) - Number(positions.get(b)))
+    .map(([id, value]) => ({ id, ...(typeof value === 'function' ? value(server) : value) }))
+}

@@ -1,0 +1,67 @@
+/** Serves the operations of a role, with the checks that their declarations ask for. */
+import { AppError } from '../../common/errors.ts'
+import { isApplicant, restrictionOf } from '../../common/office/standing.ts'
+import type { Account__Output } from '../../db-customers/api.ts'
+import type { Api } from '../../platform/http/api.ts'
+import type { Operation } from '../../platform/http/operation.ts'
+import { account } from '../api/bodies.ts'
+import { type Declaration, declarationsIn } from '../operations/define.ts'
+import type { AccountView } from './accounts/begin-session.ts'
+import type { SendCode } from './accounts/codes.ts'
+import type { Parts } from './accounts/download.ts'
+import { type AccountOptions, createPasswordCheck } from './accounts/password-check.ts'
+import type { OrderOptions } from './orders.ts'
+import type { RoleOptions } from './process.ts'
+import type { GroupReads } from './readiness.ts'
+import { accountBody } from './wire.ts'
+import { beginWrite, sessionOf } from './writes.ts'
+
+/** What the operations of both roles work with. */
+export type RoleServer = AccountOptions &
+  OrderOptions & {
+    readonly view: AccountView
+    /** What the role adds to the download of an account's data. */
+    readonly dataParts?: Parts
+    /** Undefined: there is no mail server. */
+    readonly sendCode?: SendCode | undefined
+    readonly groupReads?: GroupReads
+  }
+
+/** A server has one check of passwords, so that it checks one guess at a time. */
+export function roleServer<Options extends RoleOptions>(
+  options: Options,
+  view: AccountView = { body: accountBody, schema: account },
+): Options & Pick<RoleServer, 'view' | 'checkPassword'> {
+  return { ...options, view, checkPassword: createPasswordCheck(options) }
+}
+
+/** For `restricted`. New sellers can get ready while they wait, and correct what was refused. */
+export function waitsForApproval({ standing, deletion }: Account__Output): boolean {
+  return isApplicant(standing) && deletion === ''
+}
+
+/** `files`: modules of operations, in the order of the documentation. */
+export function addOperations(api: Api, server: RoleServer, files: readonly object[]): void {
+  for (const declaration of files.flatMap((file) => declarationsIn(file, server))) {
+    const { step, restricted, run } = declaration
+    api.operation(documented(declaration), async (call) => {
+      if (restricted) {
+        const { account } = await sessionOf(call, server.sessions)
+        const message = restrictionOf(account)
+        const isExempt = restricted !== true && restricted.unless(account, call.body)
+        if (message !== undefined && !isExempt)
+          throw new AppError('ACCOUNT_RESTRICTED', { message })
+      }
+      const begun =
+        step === undefined ? call : { ...call, ...(await beginWrite(call, server, step)) }
+      return await run(begun as Parameters<typeof run>[0], server)
+    })
+  }
+}
+
+function documented({ step, restricted, ...operation }: Declaration<RoleServer>): Operation {
+  const problems = [...(operation.problems ?? [])]
+  if (step !== undefined) problems.push('IDEMPOTENCY_MISMATCH')
+  if (restricted) problems.push('ACCOUNT_RESTRICTED')
+  return { ...operation, problems, ...(step !== undefined && { session: true, idempotent: true }) }
+}
