@@ -2,7 +2,6 @@
 import type { CartBody, DeliveryRequest, RememberedAddressBody } from '../../../buyer/api.ts'
 import type { CartSellerBody } from '../../../buyer/api/delivery-bodies.ts'
 import type { PickupPlaceBody, ShippingTermsBody } from '../../../roles/api/orders.ts'
-import { fieldProblem } from '../../kit/words.ts'
 import { buyer, changeDelivery, session } from '../buyer.ts'
 import { isPickupOnly } from './terms.ts'
 
@@ -19,17 +18,9 @@ export async function currentAddresses(): Promise<RememberedAddressBody[]> {
   return (await session.call(() => buyer.addresses())).filter(({ replaced }) => !replaced)
 }
 
-/** A running server of 0.5.0 does not know `replaces`, and can only add the edited address. */
-function setDelivery(wanted: DeliveryRequest): Promise<CartBody> {
-  return buyer.setDelivery(wanted).catch((error: unknown) => {
-    if (fieldProblem(error, 'replaces') === undefined) throw error
-    return buyer.setDelivery({ ...wanted, replaces: undefined })
-  })
-}
-
 export function deliver(wanted: DeliveryRequest): Promise<CartBody> {
   const isNothing = !wanted.address && !wanted.addressId && !wanted.pickup?.length
-  return changeDelivery(() => (isNothing ? buyer.clearDelivery() : setDelivery(wanted)))
+  return changeDelivery(() => (isNothing ? buyer.clearDelivery() : buyer.setDelivery(wanted)))
 }
 
 const lacksDelivery = ({ delivery, lines, purchaseId }: CartBody): boolean =>
