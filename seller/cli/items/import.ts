@@ -11,7 +11,6 @@ import { say } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../../api.ts'
 import { readShop, withEditsSince } from '../../import/open-units.ts'
-import { createPictureLoader } from '../../import/pictures/load.ts'
 import { countToLoad, sendPictures } from '../../import/pictures/send.ts'
 import { planImport } from '../../import/plan/plan.ts'
 import type { Plan } from '../../import/plan/types.ts'
@@ -22,7 +21,6 @@ import {
   type ReadOptions,
   ROWS_MAX,
 } from '../../import/read/catalogue.ts'
-import { readCatalogue } from '../../import/read/read.ts'
 import { hasOpenDoubts, ImportRun } from '../../import/run.ts'
 import { marketOf } from './export.ts'
 import type { Context } from './flags.ts'
@@ -120,6 +118,8 @@ async function importFile(path: string, flags: Flags, context: Context): Promise
   const given = answersFrom(flags, market)
   const isAtTerminal = process.stdin.isTTY === true && process.stderr.isTTY === true
   const asks = isAtTerminal && !context.json && !dryRun && path !== '-'
+  // Only now, because the parsers would slow the start of every command.
+  const { readCatalogue } = await import('../../import/read/read.ts')
   const read = (sheets: ReadOptions['sheets']) =>
     during(
       () => `Reading ${path}`,
@@ -177,6 +177,7 @@ async function loadPictures(
   { dryRun, update = false, pictureFolder }: Flags,
   client: SellerClient,
 ): Promise<void> {
+  const { createPictureLoader } = await import('../../import/pictures/load.ts')
   const base = dirname(path)
   const { load, close } = createPictureLoader({ base, folder: pictureFolder ?? base })
   let done = 0
