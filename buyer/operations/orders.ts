@@ -10,7 +10,6 @@ import {
 } from '../../roles/api/order-fields.ts'
 import { order } from '../../roles/api/orders.ts'
 import { operationsOf } from '../../roles/operations/define.ts'
-import { replyWithOrder } from '../../roles/server/orders.ts'
 import type { BuyerServer } from '../server/options.ts'
 
 const define = operationsOf<BuyerServer>('Orders')
@@ -26,11 +25,10 @@ export const requestReturn = define({
   }),
   replies: { 201: { description: 'The order, with its new return last', schema: order } },
   problems: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE'],
-  async run(call, options) {
-    const { params, body, accountId: buyerId, context, deadline } = call
-    const fields = { context, orderId: params.id, buyerId, ...body, lines: body.lines ?? [] }
-    const reply = await options.groups.products.requestReturn(fields, { deadline })
-    return { ...(await replyWithOrder(reply, options, call)), status: 201 }
+  async run(call, { changeOrder, groups }) {
+    const { lines = [], reason } = call.body
+    const reply = await changeOrder(call, groups.products.requestReturn, { lines, reason })
+    return { ...reply, status: 201 }
   },
 })
 
@@ -47,12 +45,9 @@ export const changeReturn = define({
   }),
   replies: { 200: { description: 'The order', schema: order } },
   problems: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE'],
-  async run(call, options) {
-    const { params, body, accountId: buyerId, context, deadline } = call
-    const change = { number: params.number, stage: body.stage, words: body.appeal }
-    const fields = { context, orderId: params.id, buyerId, ...change }
-    const reply = await options.groups.products.changeReturn(fields, { deadline })
-    return await replyWithOrder(reply, options, call)
+  run(call, { changeOrder, groups }) {
+    const change = { number: call.params.number, stage: call.body.stage, words: call.body.appeal }
+    return changeOrder(call, groups.products.changeReturn, change)
   },
 })
 
@@ -69,10 +64,9 @@ export const withdrawFromOrder = define({
   }),
   replies: { 201: { description: 'The order, with the new withdrawal last', schema: order } },
   problems: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE', 'QUANTITY_LIMIT'],
-  async run(call, options) {
-    const { params, body, accountId: buyerId, context, deadline } = call
-    const fields = { context, orderId: params.id, buyerId, lines: body.lines ?? [] }
-    const reply = await options.groups.products.withdrawFromOrder(fields, { deadline })
-    return { ...(await replyWithOrder(reply, options, call)), status: 201 }
+  async run(call, { changeOrder, groups }) {
+    const { lines = [] } = call.body
+    const reply = await changeOrder(call, groups.products.withdrawFromOrder, { lines })
+    return { ...reply, status: 201 }
   },
 })

@@ -16,14 +16,14 @@ import { sellerNames } from './seller-names.ts'
 
 export function addBuyerOperations(api: Api, given: Omit<BuyerOptions, 'sellerName'>): void {
   const options = { ...given, sellerName: sellerNames(given.groups.customers) }
+  const adapt: BuyerServer['adapt'] = async (order, deadline) => ({
+    ...order,
+    sellerName: await options.sellerName(order, deadline),
+    lines: order.lines.map(({ sku: _, ...line }) => line),
+  })
   const server: BuyerServer = {
-    ...roleServer(options, { body: buyerBody, schema: buyer }),
+    ...roleServer({ ...options, adapt }, { body: buyerBody, schema: buyer }),
     dataParts: dataParts(options),
-    adapt: async (order, deadline) => ({
-      ...order,
-      sellerName: await options.sellerName(order, deadline),
-      lines: order.lines.map(({ sku: _, ...line }) => line),
-    }),
   }
   const catalogue = catalogueApi(api, options)
   // Routes are tried in this order, and these get most requests.

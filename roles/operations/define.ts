@@ -8,10 +8,17 @@
  *
  * How to add one: "Adding a REST operation" in CONTRIBUTING.md.
  */
-import type { ZodObject, ZodType } from 'zod'
+import type { ZodObject, ZodType, z } from 'zod'
 import type { Account__Output } from '../../db-customers/api.ts'
-import type { Contract, Operation, PathCheck, ReplyOf } from '../../platform/http/operation.ts'
+import type {
+  AnswerOf,
+  Contract,
+  Operation,
+  PathCheck,
+  ReplyOf,
+} from '../../platform/http/operation.ts'
 import type { RouteInput } from '../../platform/http/route.ts'
+import type { OrderBody } from '../api/orders.ts'
 import type { BegunWrite } from '../server/writes.ts'
 
 export const ACCOUNTS_TAG = 'Accounts and sessions'
@@ -23,7 +30,29 @@ type MethodOf<Route> = Route extends `${infer Method} ${string}`
   : never
 type PathOf<Route> = Route extends `${string} /${infer Path}` ? `/${Path}` : never
 
-type Behaviour<Server, Op extends Contract, Step> = {
+/** The fields that are typed, in the order of the help, each with its help. */
+type Helps<Typed> = { readonly [Name in keyof Typed]?: string }
+
+/** What a command can read before its call. */
+export type CommandReads = { getOrder(id: number): Promise<OrderBody> }
+
+/** `Typed`: the values of its arguments and flags, by the fields of the request. */
+export type DeclaredCommand<Typed, Answer, Before> = {
+  readonly name: string
+  readonly description: string
+  readonly arguments?: Helps<Typed>
+  readonly flags?: Helps<Typed>
+  /** Reads what `print` must know of the state before the call. */
+  readFirst?(typed: Typed, client: CommandReads): Promise<Before>
+  /** The lines for people. With --json, the answer is printed instead. */
+  print(answer: Answer, typed: Typed, before: Before): readonly string[]
+}
+
+type Given<Schema> = Schema extends ZodType ? z.output<Schema> : unknown
+type FieldsOf<Op extends Contract> = Given<Op['params']> &
+  Partial<Given<Op['query']> & Given<Op['body']>>
+
+type Behaviour<Server, Op extends Contract, Step, Before> = {
   /**
    * Makes it a write in a session, with an Idempotency-Key. The session is checked before `run`,
    * which also gets the account's id and the write's context. The step is part of the request id, so
@@ -44,6 +73,8 @@ type Behaviour<Server, Op extends Contract, Step> = {
       server: Server,
     ) => Promise<ReplyOf<Op>>
   >
+  /** Not with `perServer`. The command line must add the file, with `addDeclaredCommands`. */
+  readonly command?: DeclaredCommand<NoInfer<FieldsOf<Op>>, NoInfer<AnswerOf<Op>>, Before>
 }
 
 /** The fields of a declaration that no type depends on. */
@@ -62,6 +93,7 @@ type Define<Server> = {
     Query extends ZodObject | undefined = undefined,
     Body extends ZodType | undefined = undefined,
     Step extends string | undefined = undefined,
+    Before = undefined,
   >(
     declaration: Description & {
       readonly route: Route
@@ -73,7 +105,8 @@ type Define<Server> = {
       Behaviour<
         Server,
         Contract<MethodOf<Route>, PathOf<Route>, Params, Query, Body, Replies>,
-        Step
+        Step,
+        Before
       >,
   ): NoInfer<Contract<MethodOf<Route>, PathOf<Route>, Params, Query, Body, Replies>>
   /** For an operation that depends on its server's settings, or keeps a state for each server. */
@@ -81,7 +114,9 @@ type Define<Server> = {
 }
 
 /** What `define` really returns. */
-export type Declaration<Server> = Operation & Behaviour<Server, Contract, string>
+export type Declaration<Server> = Omit<Operation, 'id'> &
+  Pick<Description, 'id'> &
+  Behaviour<Server, Contract, string, unknown>
 
 /** A module lists its exports by name, but routes are tried and documented in the order written. */
 const positions = new WeakMap<object, number>()
@@ -101,10 +136,11 @@ export function operationsOf<Server>(tag: string): Define<Server> {
   return Object.assign(define, { perServer: numbered }) as Define<Server>
 }
 
-/** The operations that a module exports, in the order in which it declares them. */
-export function declarationsIn<Server>(file: object, server: Server): Declaration<Server>[] {
+/** The operations that a module exports, by name, in the order in which it declares them. */
+export function operationsIn<Server>(
+  file: object,
+): [name: string, Declaration<Server> | ((server: Server) => Declaration<Server>)][] {
   return Object.entries(file)
     .filter(([, value]) => positions.has(value))
     .sort(([, a], [, b]) => Number(positions.get(a)) - Number(positions.get(b)))
-    .map(([id, value]) => ({ id, ...(typeof value === 'function' ? value(server) : value) }))
 }

@@ -14,7 +14,7 @@ import { orderIn } from '../server/order-bodies.ts'
 import {
   filterFields,
   hiddenFrom,
-  type OrderOptions,
+  ownerOf,
   replyWithOrder,
   replyWithOrders,
   visibleOrder,
@@ -42,9 +42,6 @@ export const listOrders = define({
       options.groups.products.listBuyerOrders({ ...filterFields(query), buyerId }, { deadline }),
     ),
 })
-
-const ownerOf = ({ sessions }: OrderOptions, id: number) =>
-  sessions.role === 'SELLER' ? { sellerId: id } : { buyerId: id }
 
 export const showOrder = define({
   route: 'GET /v1/orders/{id}',

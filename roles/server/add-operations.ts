@@ -5,13 +5,12 @@ import type { Account__Output } from '../../db-customers/api.ts'
 import type { Api } from '../../platform/http/api.ts'
 import type { Operation } from '../../platform/http/operation.ts'
 import { account } from '../api/bodies.ts'
-import { type Declaration, declarationsIn } from '../operations/define.ts'
+import { type Declaration, operationsIn } from '../operations/define.ts'
 import type { AccountView } from './accounts/begin-session.ts'
 import type { SendCode } from './accounts/codes.ts'
 import type { Parts } from './accounts/download.ts'
 import { type AccountOptions, createPasswordCheck } from './accounts/password-check.ts'
-import type { OrderOptions } from './orders.ts'
-import type { RoleOptions } from './process.ts'
+import { type ChangeOrder, orderChanger, type OrderOptions } from './orders.ts'
 import type { GroupReads } from './readiness.ts'
 import { accountBody } from './wire.ts'
 import { beginWrite, sessionOf } from './writes.ts'
@@ -20,6 +19,7 @@ import { beginWrite, sessionOf } from './writes.ts'
 export type RoleServer = AccountOptions &
   OrderOptions & {
     readonly view: AccountView
+    readonly changeOrder: ChangeOrder
     /** What the role adds to the download of an account's data. */
     readonly dataParts?: Parts
     /** Undefined: there is no mail server. */
@@ -28,11 +28,12 @@ export type RoleServer = AccountOptions &
   }
 
 /** A server has one check of passwords, so that it checks one guess at a time. */
-export function roleServer<Options extends RoleOptions>(
+export function roleServer<Options extends OrderOptions>(
   options: Options,
   view: AccountView = { body: accountBody, schema: account },
-): Options & Pick<RoleServer, 'view' | 'checkPassword'> {
-  return { ...options, view, checkPassword: createPasswordCheck(options) }
+): Options & Pick<RoleServer, 'view' | 'checkPassword' | 'changeOrder'> {
+  const checkPassword = createPasswordCheck(options)
+  return { ...options, view, checkPassword, changeOrder: orderChanger(options) }
 }
 
 /** For `restricted`. New sellers can get ready while they wait, and correct what was refused. */
@@ -42,9 +43,10 @@ export function waitsForApproval({ standing, deletion }: Account__Output): boole
 
 /** `files`: modules of operations, in the order of the documentation. */
 export function addOperations(api: Api, server: RoleServer, files: readonly object[]): void {
-  for (const declaration of files.flatMap((file) => declarationsIn(file, server))) {
+  for (const [id, exported] of files.flatMap(operationsIn<RoleServer>)) {
+    const declaration = typeof exported === 'function' ? exported(server) : exported
     const { step, restricted, run } = declaration
-    api.operation(documented(declaration), async (call) => {
+    api.operation({ id, ...documented(declaration) }, async (call) => {
       if (restricted) {
         const { account } = await sessionOf(call, server.sessions)
         const message = restrictionOf(account)
@@ -59,7 +61,11 @@ export function addOperations(api: Api, server: RoleServer, files: readonly obje
   }
 }
 
-function documented({ step, restricted, ...operation }: Declaration<RoleServer>): Operation {
+function documented({
+  step,
+  restricted,
+  ...operation
+}: Declaration<RoleServer>): Omit<Operation, 'id'> {
   const problems = [...(operation.problems ?? [])]
   if (step !== undefined) problems.push('IDEMPOTENCY_MISMATCH')
   if (restricted) problems.push('ACCOUNT_RESTRICTED')

@@ -8,11 +8,12 @@ import type { PageBody } from '../api/bodies.ts'
 import type { orderFilters } from '../api/order-fields.ts'
 import type { OrderBody } from '../api/orders.ts'
 import { type Hidden, nothingHidden, readHidden } from './accounts/hidden.ts'
+import type { WriteContext } from './groups.ts'
 import { orderIn, readVisibleOrderBodies } from './order-bodies.ts'
 import type { RoleOptions } from './process.ts'
 import type { ReceiptAtPartner } from './receipts.ts'
 import { pageBody } from './wire.ts'
-import { afterWrite, type Call, sessionOf } from './writes.ts'
+import { afterWrite, type BegunWrite, type Call, sessionOf } from './writes.ts'
 
 export type OrderOptions = RoleOptions & {
   /** Turns the seller's view of an order into that of this role. */
@@ -67,6 +68,33 @@ export async function replyWithOrder(
 ): Promise<Reply<OrderBody>> {
   const body = await afterWrite(() => visibleOrder(reply, options, call))
   return { body, replayed: reply.replayed }
+}
+
+export function ownerOf(
+  { sessions }: RoleOptions,
+  id: number,
+): { sellerId: number } | { buyerId: number } {
+  return sessions.role === 'SELLER' ? { sellerId: id } : { buyerId: id }
+}
+
+type OrderWrite = { readonly context: WriteContext; readonly orderId: number }
+
+/** Sends the account's command about the order in the path, and answers with the changed order. */
+export type ChangeOrder = <Fields extends object>(
+  call: Call & BegunWrite & { readonly params: { readonly id: number } },
+  send: (
+    write: OrderWrite & NoInfer<Fields>,
+    by: Pick<Call, 'deadline'>,
+  ) => Promise<OrderReply__Output>,
+  fields: Fields,
+) => Promise<Reply<OrderBody>>
+
+export function orderChanger(options: OrderOptions): ChangeOrder {
+  return async (call, send, fields) => {
+    const { params, accountId, context, deadline } = call
+    const write = { context, orderId: params.id, ...ownerOf(options, accountId), ...fields }
+    return await replyWithOrder(await send(write, { deadline }), options, call)
+  }
 }
 
 /** The fields of a request for the orders that these filters let pass. */

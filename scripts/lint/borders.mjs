@@ -219,7 +219,7 @@ const ofRoles = (part) => ['buyer', 'seller', 'roles'].map((folder) => `${folder
 export const neverImports = [
   { from: ofRoles('api'), to: ['operations', 'server', 'cli'].flatMap(ofRoles) },
   { from: ofRoles('cli'), to: ofRoles('server') },
-  { from: ['operations', 'server'].flatMap(ofRoles), to: ofRoles('cli') },
+  { from: ofRoles('server'), to: ofRoles('cli') },
   {
     from: ['api', 'cli', 'import', 'operations', 'server'].map((part) => `seller/${part}`),
     to: ['seller/till'],

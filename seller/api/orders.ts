@@ -9,6 +9,8 @@ import type { OrderBody, ShippingTermsBody } from '../../roles/api/orders.ts'
 import { typedCalls } from '../../roles/api/typed-calls.ts'
 import type * as orderList from '../operations/order-list.ts'
 import type * as orders from '../operations/orders.ts'
+import type * as pickups from '../operations/pickups.ts'
+import type * as refunds from '../operations/refunds.ts'
 import type * as shipping from '../operations/shipping.ts'
 
 export type SetupBody = shipping.SetupBody
@@ -21,9 +23,9 @@ export type SellerOrderQuery = QueryOf<typeof orderList.listOrders>
 export type ShipmentRequest = BodyOf<typeof orders.shipOrder>
 
 /** `restock`: the refunded units go back on sale. `answer` is for the buyer. */
-export type ReturnDecision = BodyOf<typeof orders.decideReturn>
+export type ReturnDecision = BodyOf<typeof refunds.decideReturn>
 
-export type OrderRefundRequest = BodyOf<typeof orders.refundOrder>
+export type OrderRefundRequest = BodyOf<typeof refunds.refundOrder>
 
 /** Whether these are the zones of a seller who has set none. */
 export function isAnywhereForFree(zones: ShippingRequest['zones']): boolean {
@@ -33,7 +35,9 @@ export function isAnywhereForFree(zones: ShippingRequest['zones']): boolean {
 }
 
 export function sellerOrderMethods(api: ApiClient) {
-  const { call } = typedCalls<typeof orderList | typeof orders | typeof shipping>(api)
+  const { call } = typedCalls<
+    typeof orderList | typeof orders | typeof pickups | typeof refunds | typeof shipping
+  >(api)
   return {
     ...orderMethods(api),
     listOrders: (query: SellerOrderQuery = {}): Promise<PageBody<OrderBody>> =>
@@ -77,7 +81,7 @@ export function sellerOrderMethods(api: ApiClient) {
     /** To grant the request, cancel its units. ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
     declineCancellation: (
       id: number,
-      body: BodyOf<typeof orders.declineCancellation> = {},
+      body: BodyOf<typeof pickups.declineCancellation> = {},
       options?: WriteOptions,
     ): Promise<OrderBody> =>
       call('POST /v1/orders/{id}/cancellation/decline', { params: { id }, body, ...options }),

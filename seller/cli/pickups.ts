@@ -3,7 +3,7 @@ import type { Command } from 'commander'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
-import { endingTexts } from '../../roles/api/pickups.ts'
+import { addDeclaredCommands } from '../../roles/cli/declared-commands.ts'
 import {
   changedOrder,
   changeOrder,
@@ -11,44 +11,23 @@ import {
   orderOperand,
   type WithOrders,
 } from '../../roles/cli/orders/commands.ts'
-import { unitsText } from '../../roles/cli/orders/show.ts'
-import { printResult, say } from '../../roles/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import type { SellerClient } from '../api.ts'
+import * as pickups from '../operations/pickups.ts'
 
 export function addPickupCommands(orders: Command, run: WithOrders<SellerClient>): void {
-  const [, help, number] = orderOperand
+  const [as, help, number] = orderOperand
   orders
     .command('ready')
     .argument('<order...>', help, (text, before: number[] = []) => [...before, number(text)])
     .description('tell buyers that their pickups can be collected')
     .action((ids: number[]) => run((context) => markReady(context, ids)))
-  orders
-    .command('end')
-    .argument(...orderOperand)
-    .description('end a pickup that nobody has collected in time; perishables are not refunded')
-    .action((id: number) =>
-      run(async (context) => {
-        const before = await context.client.getOrder(id)
-        const order = await changedOrder(context, { id, change: context.client.endPickup(id) })
-        const what = order.state === 'open' ? 'is being ended' : 'has ended'
-        const texts = [`Order ${id} ${what} as not collected.`, ...endingTexts(before, unitsText)]
-        printResult(context, order, texts.map(oneLine).join('\n'))
-      }),
-    )
-  orders
-    .command('decline-cancel')
-    .argument(...orderOperand)
-    .description("decline a buyer's request to cancel a pickup that is ready")
-    .option('--reason <text>', 'for the buyer')
-    .action((id: number, { reason }) =>
-      run(async (context) => {
-        await changeOrder(
-          context,
-          { id, change: context.client.declineCancellation(id, { reason }) },
-          () => `Declined. Order ${id} stays ready for pickup.`,
-        )
-      }),
-    )
+  addDeclaredCommands(orders, pickups, {
+    arguments: { id: { as, help, parse: number } },
+    run,
+    awaitAnswer: (context, { id }, change) =>
+      changedOrder(context, { id: Number(id), change: change as Promise<OrderBody> }),
+  })
 }
 
 /** An order that is refused holds up no other. With --json, each ready order is a line. */

@@ -14,6 +14,8 @@ import * as ledger from './ledger.ts'
 import * as moneyDetails from './money-details.ts'
 import * as orderList from './order-list.ts'
 import * as orders from './orders.ts'
+import * as pickups from './pickups.ts'
+import * as refunds from './refunds.ts'
 import * as sales from './sales.ts'
 import * as shipments from './shipments.ts'
 import * as shipping from './shipping.ts'
@@ -37,6 +39,8 @@ export const sellerFiles = [
   orderList,
   oneOrder,
   orders,
+  pickups,
+  refunds,
   shipments,
   shipping,
   ledger,
