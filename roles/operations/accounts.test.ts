@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest'
-import { AppError } from '../../../common/errors.ts'
-import { account, fakeGroups, goodSession, noOthers } from '../../testing/fake-groups.ts'
-import { accountServer, passwords } from '../../testing/role.ts'
-import { badFields } from '../../testing/serve.ts'
+import { AppError } from '../../common/errors.ts'
+import { account, fakeGroups, goodSession, noOthers } from '../testing/fake-groups.ts'
+import { accountServer, passwords } from '../testing/role.ts'
+import { badFields } from '../testing/serve.ts'
 
 describe('accounts and sessions', () => {
   const request = { username: 'ada', password: 'correct horse' }

@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest'
-import { formerUsernameKeys, usernameKey } from '../../../common/unicode.ts'
-import { shopConfig } from '../../config.ts'
-import { account, type FakeGroups, fakeGroups, noOthers } from '../../testing/fake-groups.ts'
-import { accountServer, passwords, testConfig } from '../../testing/role.ts'
-import { badFields } from '../../testing/serve.ts'
-import { type Link, linkToken } from './link-tokens.ts'
+import { formerUsernameKeys, usernameKey } from '../../common/unicode.ts'
+import { shopConfig } from '../config.ts'
+import { account, type FakeGroups, fakeGroups, noOthers } from '../testing/fake-groups.ts'
+import { accountServer, passwords, testConfig } from '../testing/role.ts'
+import { badFields } from '../testing/serve.ts'
+import { type Link, linkToken } from '../server/accounts/link-tokens.ts'
 
 const { clusterSecret } = testConfig(shopConfig)
 const newPassword = 'the new password'

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
-import { AppError } from '../../../common/errors.ts'
-import { allOf, type SomeAmounts } from '../../../common/ledger/entries.ts'
-import type { Balance__Output } from '../../../db-products/api.ts'
+import { AppError } from '../../common/errors.ts'
+import { allOf, type SomeAmounts } from '../../common/ledger/entries.ts'
+import type { Balance__Output } from '../../db-products/api.ts'
 import {
   account,
   type FakeGroups,
   fakeGroups,
   goodSession,
   noOthers,
-} from '../../testing/fake-groups.ts'
-import { accountServer, passwords } from '../../testing/role.ts'
-import type { Products } from '../groups.ts'
+} from '../testing/fake-groups.ts'
+import { accountServer, passwords } from '../testing/role.ts'
+import type { Products } from '../server/groups.ts'
 
 const password = 'the right password'
 const passwordHash = await passwords.hash(password, '')

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { shopConfig } from '../config.ts'
-import * as marketplace from '../operations/marketplace.ts'
+import * as marketplace from './marketplace.ts'
 import { fakeGroups, goneGroups } from '../testing/fake-groups.ts'
 import { roleOptions, serveInTest, testConfig } from '../testing/role.ts'
 import { badFields, type Served } from '../testing/serve.ts'
-import { addOperations, roleServer } from './add-operations.ts'
-import type { Groups } from './groups.ts'
+import { addOperations, roleServer } from '../server/add-operations.ts'
+import type { Groups } from '../server/groups.ts'
 
 function server(groups: Groups): Promise<Served> {
   const options = roleOptions('BUYER', groups, testConfig(shopConfig, { CATEGORY_NAMES: '1=Tea' }))

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { fakeGroups, goodSession, item } from '../../../roles/testing/fake-groups.ts'
-import { badFields } from '../../../roles/testing/serve.ts'
-import { sellerServer } from '../../testing/serve.ts'
+import { fakeGroups, goodSession, item } from '../../roles/testing/fake-groups.ts'
+import { badFields } from '../../roles/testing/serve.ts'
+import { sellerServer } from '../testing/serve.ts'
 
 const good = {
   name: 'Red shoe',

@@ -3,7 +3,7 @@ import type { Item__Output } from '../../db-products/api.ts'
 import { fakeGroups, item } from '../../roles/testing/fake-groups.ts'
 import { badFields } from '../../roles/testing/serve.ts'
 import { buyerServer, session } from '../testing/serve.ts'
-import { GUEST_REPORTS_AN_HOUR } from '../operations/reports.ts'
+import { GUEST_REPORTS_AN_HOUR } from './reports.ts'
 
 async function report(items: Item__Output[], reason: string) {
   const groups = fakeGroups(

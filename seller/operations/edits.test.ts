@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { AppError } from '../../../common/errors.ts'
-import { fakeGroups, goodSession, item } from '../../../roles/testing/fake-groups.ts'
-import { badFields } from '../../../roles/testing/serve.ts'
-import { sellerServer } from '../../testing/serve.ts'
+import { AppError } from '../../common/errors.ts'
+import { fakeGroups, goodSession, item } from '../../roles/testing/fake-groups.ts'
+import { badFields } from '../../roles/testing/serve.ts'
+import { sellerServer } from '../testing/serve.ts'
 
 describe('editing an item', () => {
   const edits = {

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { AppError } from '../../../common/errors.ts'
+import { AppError } from '../../common/errors.ts'
 import {
   account,
   type FakeGroups,
   fakeGroups,
   goodSession,
   noOthers,
-} from '../../testing/fake-groups.ts'
-import { accountServer, passwords } from '../../testing/role.ts'
-import { badFields, TOKEN } from '../../testing/serve.ts'
-import type { Customers } from '../groups.ts'
-import { tokenHash } from '../sessions.ts'
+} from '../testing/fake-groups.ts'
+import { accountServer, passwords } from '../testing/role.ts'
+import { badFields, TOKEN } from '../testing/serve.ts'
+import type { Customers } from '../server/groups.ts'
+import { tokenHash } from '../server/sessions.ts'
 
 const request = { currentPassword: 'the old password', newPassword: 'the new password' }
 const oldHash = await passwords.hash(request.currentPassword, '')

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { AppError, MAY_TAKE_EFFECT, PAUSED } from '../../../common/errors.ts'
-import type { CartReply__Output } from '../../../db-customers/api.ts'
-import type { Customers, WriteContext } from '../../../roles/server/groups.ts'
-import { fakeGroups, item } from '../../../roles/testing/fake-groups.ts'
-import { badFields } from '../../../roles/testing/serve.ts'
-import { buyerServer, session } from '../../testing/serve.ts'
+import { AppError, MAY_TAKE_EFFECT, PAUSED } from '../../common/errors.ts'
+import type { CartReply__Output } from '../../db-customers/api.ts'
+import type { Customers, WriteContext } from '../../roles/server/groups.ts'
+import { fakeGroups, item } from '../../roles/testing/fake-groups.ts'
+import { badFields } from '../../roles/testing/serve.ts'
+import { buyerServer, session } from '../testing/serve.ts'
 
 describe('the cart', () => {
   const line = (itemId: string, quantity: number, amount: number) => ({
