@@ -114,6 +114,12 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
       expect(await market.run(`node '${assetPath('node_modules/typescript/bin/tsc')}'`)).toBe('')
     })
 
+    it('ships no types of the servers', async () => {
+      const files = await market.run(`cd node_modules/agora/dist && find . -name '*.d.ts'`)
+      expect(files).toContain('seller/operations/pickups.d.ts')
+      expect(files).not.toMatch(/\/(server|cli|db-\w+)\//)
+    })
+
     it('names its version, commit and data version', async () => {
       expect(await market.run('agora --version')).toBe(version)
     })
