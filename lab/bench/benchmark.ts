@@ -6,14 +6,22 @@ import { writeFileSync } from 'node:fs'
 import process from 'node:process'
 import { type Command, Option } from 'commander'
 import { messageOf } from '../../common/errors.ts'
-import { StopList } from '../../replication/replica/engine.ts'
 import { positive, say } from './command-line.ts'
 
 const EXIT_FAILED = 1
 const EXIT_INTERRUPTED = 130
 
 /** `signal` aborts on Ctrl-C. `stops` are carried out at the end, whatever happens. */
-export type Scope = { readonly signal: AbortSignal; readonly stops: StopList }
+export type Scope = { readonly signal: AbortSignal; readonly stops: AsyncDisposableStack }
+
+/** For `await using`: a scope that ends with the block. */
+export function newScope(signal: AbortSignal): Scope & AsyncDisposable {
+  const stops = new AsyncDisposableStack()
+  return { signal, stops, [Symbol.asyncDispose]: () => stops.disposeAsync() }
+}
+
+/** For `stops.adopt(client, close)`. */
+export const close = (client: { close(): void }): void => client.close()
 
 export type Report = {
   readonly paragraphs: readonly string[]
@@ -38,27 +46,20 @@ export async function measureAndReport<Flags>(
   measure: Measure<Flags>,
   flags: Flags & { readonly out?: string },
 ): Promise<void> {
-  process.exitCode = await untilInterrupted((signal) =>
-    inScope(signal, async (scope) => {
-      const { paragraphs, isFailed } = await measure(flags, scope)
-      const text = `${paragraphs.join('\n\n')}\n`
-      process.stdout.write(text)
-      if (flags.out !== undefined) writeFileSync(flags.out, text)
-      return isFailed ? EXIT_FAILED : 0
-    }),
-  )
+  process.exitCode = await untilInterrupted(async (signal) => {
+    await using scope = newScope(signal)
+    const { paragraphs, isFailed } = await measure(flags, scope)
+    const text = `${paragraphs.join('\n\n')}\n`
+    process.stdout.write(text)
+    if (flags.out !== undefined) writeFileSync(flags.out, text)
+    return isFailed ? EXIT_FAILED : 0
+  })
 }
 
-export async function inScope<T>(
-  signal: AbortSignal,
-  work: (scope: Scope) => Promise<T>,
-): Promise<T> {
-  const stops = new StopList()
-  try {
-    return await work({ signal, stops })
-  } finally {
-    await stops.stop()
-  }
+/** If cleaning up fails after another error, both are in a SuppressedError, which names neither. */
+export function messagesOf(error: unknown): string {
+  if (!(error instanceof SuppressedError)) return messageOf(error)
+  return `${messagesOf(error.suppressed)}\n${messagesOf(error.error)}`
 }
 
 /**
@@ -80,7 +81,7 @@ export async function untilInterrupted(
     return await work(interruption.signal)
   } catch (error) {
     if (interruption.signal.aborted) return EXIT_INTERRUPTED
-    say(messageOf(error))
+    say(messagesOf(error))
     return EXIT_FAILED
   } finally {
     process.off('SIGINT', interrupt)

@@ -9,14 +9,12 @@ import { createSellerClient } from '../../seller/api.ts'
 import { shrinkPicture } from '../../seller/pictures/shrink.ts'
 import { basePortOption, benchmark, type Report, type Scope } from './benchmark.ts'
 import { say } from './command-line.ts'
-import { NewCluster, type Target } from './marketplace/cluster.ts'
+import { NewCluster, smallestFlags, type Target } from './marketplace/cluster.ts'
 import { sum, table } from './report.ts'
 import { startChromium } from './chromium.ts'
 
 /** As many as the front page shows of what is new. */
 const PHOTOS = 18
-/** The page is the same for any number of servers. */
-const SMALLEST = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
 
 const screens = [
   { name: 'phone', width: 390, height: 844, ratio: 1 },
@@ -41,8 +39,8 @@ async function measure(flags: Flags, scope: Scope): Promise<Report> {
   const photos = await readPhotos(flags.photos)
   if (flags.screenshots !== undefined) mkdirSync(flags.screenshots, { recursive: true })
   const browser = await startChromium()
-  scope.stops.add(() => browser.close())
-  const target = await new NewCluster(scope, { flags: SMALLEST }).start(flags.basePort)
+  scope.stops.defer(() => browser.close())
+  const target = await new NewCluster(scope, { flags: smallestFlags }).start(flags.basePort)
   if (target.ca !== undefined) throw new Error('This benchmark measures servers without TLS.')
   await putUp(photos, target, scope)
   const kB = (bytes: number): string => (bytes / 1_000).toFixed(0)
@@ -82,7 +80,7 @@ async function readPhotos(folder: string): Promise<Buffer[]> {
 
 async function putUp(photos: readonly Buffer[], target: Target, scope: Scope): Promise<void> {
   const seller = createSellerClient({ servers: target.sellers, signal: () => scope.signal })
-  scope.stops.add(() => seller.close())
+  scope.stops.defer(() => seller.close())
   await signUp(seller, 'photographer')
   const price = { ...lamp.price, currency: target.currency }
   for (const [at, photo] of photos.entries()) {
@@ -101,39 +99,38 @@ type Visit = {
 /** With an empty cache, until all pictures are there. Headers count, too. */
 async function load(browser: Browser, { url, screen, withoutThumbnails, screenshots }: Visit) {
   const { name, width, height, ratio } = screen
-  const page = await browser.newPage({ viewport: { width, height }, deviceScaleFactor: ratio })
-  try {
-    const answers: Promise<{ isPicture: boolean; bytes: number }>[] = []
-    page.on('requestfinished', (request) => {
-      const answer = request.sizes().then((sizes) => ({
-        isPicture: request.url().includes('/pictures/'),
-        bytes: sizes.responseHeadersSize + sizes.responseBodySize,
-      }))
-      answers.push(answer)
-    })
-    if (withoutThumbnails) {
-      await page.route(/\?w\d+$/, (route) =>
-        route.continue({ url: route.request().url().replace(/\?.*/, '') }),
-      )
-    }
-    await page.goto(url)
-    const last = page.locator('.tiles img').nth(PHOTOS - 1)
-    await last.waitFor()
-    // As if somebody had scrolled to the end.
-    await page.evaluate(`Promise.all([...document.images].map((image) => {
+  await using page = await browser.newPage({
+    viewport: { width, height },
+    deviceScaleFactor: ratio,
+  })
+  const answers: Promise<{ isPicture: boolean; bytes: number }>[] = []
+  page.on('requestfinished', (request) => {
+    const answer = request.sizes().then((sizes) => ({
+      isPicture: request.url().includes('/pictures/'),
+      bytes: sizes.responseHeadersSize + sizes.responseBodySize,
+    }))
+    answers.push(answer)
+  })
+  if (withoutThumbnails) {
+    await page.route(/\?w\d+$/, (route) =>
+      route.continue({ url: route.request().url().replace(/\?.*/, '') }),
+    )
+  }
+  await page.goto(url)
+  const last = page.locator('.tiles img').nth(PHOTOS - 1)
+  await last.waitFor()
+  // As if somebody had scrolled to the end.
+  await page.evaluate(`Promise.all([...document.images].map((image) => {
       image.loading = 'eager'
       return image.decode()
     }))`)
-    await page.waitForLoadState('networkidle')
-    if (screenshots !== undefined) {
-      await page.screenshot({ path: join(screenshots, `${name}-${ratio}x.png`), fullPage: true })
-    }
-    const all = await Promise.all(answers)
-    return {
-      allBytes: sum(all.map(({ bytes }) => bytes)),
-      pictureBytes: sum(all.map(({ isPicture, bytes }) => (isPicture ? bytes : 0))),
-    }
-  } finally {
-    await page.close()
+  await page.waitForLoadState('networkidle')
+  if (screenshots !== undefined) {
+    await page.screenshot({ path: join(screenshots, `${name}-${ratio}x.png`), fullPage: true })
+  }
+  const all = await Promise.all(answers)
+  return {
+    allBytes: sum(all.map(({ bytes }) => bytes)),
+    pictureBytes: sum(all.map(({ isPicture, bytes }) => (isPicture ? bytes : 0))),
   }
 }

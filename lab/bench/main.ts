@@ -4,34 +4,23 @@
  */
 import { Command } from 'commander'
 import { broadcastBench } from './broadcast.ts'
-import { browsingBench } from './browsing/command.ts'
 import { frontPageBench } from './front-page.ts'
 import { basePortOption, benchmark, type Report, type Scope } from './benchmark.ts'
 import { positive, positives, someOf } from './command-line.ts'
-import { deskBench } from './desk/command.ts'
 import { failuresBench } from './failures/command.ts'
 import { victimCommand } from './failures/victim.ts'
+import { featuresBench } from './features/command.ts'
 import { feedBench } from './marketplace/feed.ts'
 import { idleBench } from './marketplace/idle.ts'
 import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { measureTogether } from './marketplace/together.ts'
 import { type MarketplaceFlags, measureInTurns } from './marketplace/turns.ts'
-import { changesBench } from './changes/command.ts'
-import { commandsBench } from './commands/command.ts'
-import { consortiumBench } from './consortium/command.ts'
 import { backupBench } from './history/backup.ts'
 import { historyBench } from './history/command.ts'
 import { spaceBench } from './history/space.ts'
-import { ledgerBench } from './ledger/command.ts'
-import { officeBench } from './office/command.ts'
-import { ordersBench } from './orders/command.ts'
-import { overloadBench } from './overload/command.ts'
 import { raftBench } from './raft.ts'
-import { catalogueBench } from './search/catalogue.ts'
-import { searchBench } from './search/command.ts'
-import { spikeBench } from './spike/command.ts'
-import { storesBench } from './stores/command.ts'
+import { relevanceBench } from './relevance.ts'
 
 const mixNames = Object.keys(mixes) as MixName[]
 const mixHelp = [
@@ -78,27 +67,16 @@ export async function runBench(words: readonly string[]): Promise<number> {
   benchmark(measure, program)
     .addCommand(failuresBench())
     .addCommand(victimCommand(), { hidden: true })
+    .addCommand(featuresBench())
     .addCommand(idleBench())
-    .addCommand(browsingBench())
     .addCommand(frontPageBench())
     .addCommand(feedBench())
-    .addCommand(spikeBench())
-    .addCommand(overloadBench())
     .addCommand(historyBench())
-    .addCommand(commandsBench())
     .addCommand(backupBench())
-    .addCommand(changesBench())
     .addCommand(spaceBench())
-    .addCommand(ordersBench())
-    .addCommand(ledgerBench())
-    .addCommand(officeBench())
-    .addCommand(deskBench())
-    .addCommand(storesBench())
-    .addCommand(consortiumBench())
     .addCommand(raftBench())
     .addCommand(broadcastBench())
-    .addCommand(searchBench())
-    .addCommand(catalogueBench())
+    .addCommand(relevanceBench())
   await program.parseAsync([...words], { from: 'user' })
   return Number(process.exitCode ?? 0)
 }

@@ -1,9 +1,10 @@
 /**
- * `./agora bench search --labels`: how well the search orders products that people have judged. The
+ * `./agora bench relevance`: how well the search orders products that people have judged. The
  * measure is nDCG@10 (Järvelin and Kekäläinen, 2002), where 1 is the best possible order.
  */
 import { isUtf8 } from 'node:buffer'
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import { Command } from 'commander'
 import { parse } from 'csv-parse/sync'
 import { messageOf } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
@@ -13,7 +14,8 @@ import { serialOf } from '../../db-products/search/ranking.ts'
 import { SearchIndex } from '../../db-products/search/index/search-index.ts'
 import { spellerFor, termsAskedFor } from '../../db-products/search/terms.ts'
 import { RefusedFile, readBytes } from '../../platform/text-file.ts'
-import type { Report } from './benchmark.ts'
+import { benchmark, type Report, type Scope } from './benchmark.ts'
+import { positive } from './command-line.ts'
 import { sum, table } from './report.ts'
 
 export type Label = {
@@ -28,6 +30,18 @@ export type Label = {
 
 const fileMaxBytes = 256 * 2 ** 20
 const depth = 10
+
+type Flags = { readonly labels: string; readonly labelsMin: number }
+
+export function relevanceBench(): Command {
+  const command = new Command('relevance')
+    .description('measure how well the search orders its results')
+    .requiredOption('--labels <file>', 'a CSV file of queries, products and their relevance')
+    .option('--labels-min <n>', 'ask only the queries that have so many labels', positive, 1)
+  const measure = ({ labels, labelsMin }: Flags, { signal }: Scope): Promise<Report> =>
+    measureRelevance(readLabels(labels), labelsMin, signal)
+  return benchmark(measure, command)
+}
 
 /** Reads the columns of CrowdFlower's and of Home Depot's train.csv. Throws RefusedFile. */
 export function readLabels(path: string): Label[] {

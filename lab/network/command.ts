@@ -76,7 +76,7 @@ async function measure(flags: NetworkFlags, { signal, stops }: Scope): Promise<R
   const { target } = hosts
   await seed({ ...target, servers: target.sellers })
   const crowd = new Crowd(target)
-  stops.add(() => crowd.close())
+  stops.defer(() => crowd.close())
   say('Warming up ...')
   await crowd.gather(mixes.all, clients, signal)
   await crowd.run({ warmUpMs: warmUp * 1_000, measuredMs: 0, signal })

@@ -7,9 +7,8 @@ import { once } from 'node:events'
 import {
   chmodSync,
   cpSync,
-  mkdtempSync,
+  mkdtempDisposableSync,
   readFileSync,
-  rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
@@ -89,22 +88,19 @@ export const isCopied = (path: string): boolean =>
 
 /** Runs ./agora with these words in a copy that has the bug. Resolves with its exit code. */
 export async function runWithBug(name: BugName, words: readonly string[]): Promise<number> {
-  const copy = mkdtempSync(join(tmpdir(), 'agora-planted-bug-'))
-  try {
-    const filter = (path: string): boolean => isCopied(relative(packageRoot, path))
-    cpSync(packageRoot, copy, { recursive: true, preserveTimestamps: true, filter })
-    // PostgreSQL runs as another user.
-    chmodSync(copy, 0o755)
-    symlinkSync(join(packageRoot, 'node_modules'), join(copy, 'node_modules'))
-    for (const edit of plantedBugs[name].edits) {
-      const path = join(copy, edit.file)
-      writeFileSync(path, withEdit(readFileSync(path, 'utf8'), edit))
-    }
-    const child = spawn(join(copy, 'agora'), words, { stdio: 'inherit' })
-    for (const signal of stopSignals) process.on(signal, () => child.kill())
-    const [code] = await once(child, 'exit')
-    return code ?? 1
-  } finally {
-    rmSync(copy, { recursive: true, force: true })
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'agora-planted-bug-'))
+  const copy = folder.path
+  const filter = (path: string): boolean => isCopied(relative(packageRoot, path))
+  cpSync(packageRoot, copy, { recursive: true, preserveTimestamps: true, filter })
+  // PostgreSQL runs as another user.
+  chmodSync(copy, 0o755)
+  symlinkSync(join(packageRoot, 'node_modules'), join(copy, 'node_modules'))
+  for (const edit of plantedBugs[name].edits) {
+    const path = join(copy, edit.file)
+    writeFileSync(path, withEdit(readFileSync(path, 'utf8'), edit))
   }
+  const child = spawn(join(copy, 'agora'), words, { stdio: 'inherit' })
+  for (const signal of stopSignals) process.on(signal, () => child.kill())
+  const [code] = await once(child, 'exit')
+  return code ?? 1
 }

@@ -27,14 +27,14 @@ export function etcdLeaderKill(): Command {
 
 async function measure({ rounds, basePort }: Flags, { signal, stops }: Scope): Promise<Report> {
   const cluster = await startCluster({ members: 5, basePort, signal })
-  stops.add(cluster.remove)
+  stops.defer(cluster.remove)
   const writers = new Writers({
     members: writeMembers(cluster),
     clients: 10,
     sizeBytes: 256,
     signal,
   })
-  stops.add(() => writers.stop())
+  stops.defer(() => writers.stop())
   const gapsMs: number[] = []
   for (let round = 1; round <= rounds; round += 1) {
     await sleep(calmMs, undefined, { signal })

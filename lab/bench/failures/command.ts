@@ -91,7 +91,7 @@ async function measure(flags: Flags, scope: Scope): Promise<Report> {
   }
   const own = runs.filter(({ side }) => side === 'this')
   // After the table is printed, so that an error in writing the page loses no result.
-  scope.stops.add(() => page?.write(own))
+  scope.stops.defer(() => page?.write(own))
   const misses = missesOf(own)
   const which = flags.relayed ? 'Machine of the clients' : 'Machine'
   const machine = `${which} (${new Date().toISOString().slice(0, 10)}): ${describeMachine()}.`

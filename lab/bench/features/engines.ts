@@ -3,23 +3,71 @@
  * any of the words. The others are used in the plain way that their manuals show.
  */
 import { DatabaseSync } from 'node:sqlite'
+import { join } from 'node:path'
 import type { Client } from 'pg'
+import { seededRandom } from '../../../common/random.ts'
 import { SearchIndex } from '../../../db-products/search/index/search-index.ts'
 import type { Filters, IndexedItem } from '../../../db-products/search/index/segment.ts'
+import { generatedItem } from '../../../operations/demo/generated.ts'
+import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
+import { startPostgres } from '../../../platform/postgres/postgres.ts'
+import { searches } from '../marketplace/mixes.ts'
+import { sum } from '../report.ts'
+import { type Row, type Side, timed } from './row.ts'
 
 /** Resolves with the number of items on the first page. */
-export type Find = (words: readonly string[], filters: Filters) => Promise<number>
+type Find = (words: readonly string[], filters: Filters) => Promise<number>
 type Build = (items: readonly IndexedItem[], postgres: Client) => Promise<Find>
 
-export const engines: Readonly<Record<string, Build>> = {
+const builds: Readonly<Record<string, Build>> = {
   Agora: ownIndex,
   "PostgreSQL's text search": textSearch,
-  'the same, with trigrams on the vocabulary': textSearchWithVocabulary,
+  'PostgreSQL, with trigrams on the vocabulary': textSearchWithVocabulary,
   'SQLite FTS5, in memory': embedded,
 }
 
+const correctsSpelling: readonly Build[] = [ownIndex, textSearchWithVocabulary]
+
 const pageSize = 20
 const rowsAtOnce = 20_000
+
+/** Each call makes the same ten searches, of which the engine must answer some. */
+const searchesPerCall = 10
+
+/** Each engine has ten times as many items as a marketplace of this size. */
+export async function engines({ size, folder, scope }: Side): Promise<Row[]> {
+  const dataDir = join(folder, 'postgres')
+  scope.stops.defer(() => removePostgresData(dataDir))
+  const postgres = await startPostgres({ dataDir, runtimeName: `search-${size.items}` })
+  scope.stops.defer(() => postgres.stop())
+  const client = await postgres.connect('search')
+  const items = Array.from({ length: 10 * size.items }, (_, number) => itemOf(number))
+  const rows: Row[] = []
+  for (const [engine, build] of Object.entries(builds)) {
+    scope.signal.throwIfAborted()
+    const find = await build(items, client)
+    for (const [kind, draw] of searches) {
+      if (kind === 'misspelt' && !correctsSpelling.includes(build)) continue
+      const random = seededRandom(1)
+      const queries = Array.from({ length: searchesPerCall }, () => draw(random))
+      const searchAll = async (): Promise<number> => {
+        const found: number[] = []
+        for (const { keywords = [], ...filters } of queries)
+          found.push(await find(keywords, filters))
+        return sum(found)
+      }
+      rows.push(timed(`${engine}: ${searchesPerCall} × ${kind}`, searchAll, (found) => found > 0))
+    }
+  }
+  return rows
+}
+
+function itemOf(number: number): IndexedItem {
+  const { price, keywords = [], category, ...item } = generatedItem(number, 'USD')
+  const texts = { keywords, details: null, listing: null }
+  const offer = { seller_id: number % 10, current_category: category, price: price.amount }
+  return { ...item, ...texts, ...offer, serial: number + 1, up: 0, down: 0 }
+}
 
 const textOf = ({ name, keywords }: IndexedItem): string => [name, ...keywords].join(' ')
 

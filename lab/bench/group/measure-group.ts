@@ -128,7 +128,7 @@ export async function measureGroup(
   flags: GroupFlags,
   { signal, stops }: Scope,
 ): Promise<Report> {
-  if (flags.cpuProf) stops.add(await profileThisProcess(flags.cpuProf))
+  if (flags.cpuProf) stops.defer(await profileThisProcess(flags.cpuProf))
   const systems = await runAll(bench, flags, signal)
   const loads = systems.flatMap(({ runs }) => runs.flat())
   return {

@@ -3,7 +3,7 @@
  * marketplace that has traded for years and in one of a tenth its size, while people buy.
  */
 import { execFile } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempDisposableSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -12,12 +12,12 @@ import { newKey } from '../../../operations/backup/sealed/keys.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
 import { startSeaweed } from '../../../platform/object-store/seaweed.ts'
-import { basePortOption, benchmark, inScope, type Report, type Scope } from '../benchmark.ts'
+import { basePortOption, benchmark, newScope, type Report, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
+import { NewCluster, smallestFlags } from '../marketplace/cluster.ts'
 import { Crowd } from '../marketplace/crowd.ts'
 import { mixes } from '../marketplace/mixes.ts'
 import { portsApart } from '../marketplace/turns.ts'
-import { newSmallestCluster } from '../marketplace/two-sizes.ts'
 import { machineLine, median, sum, table } from '../report.ts'
 import { requireFillable, type Size, startFilled, withSizeOptions } from './fill.ts'
 
@@ -39,11 +39,10 @@ type Run = Readonly<Record<'peakBytes' | 'tookMs' | 'calls' | 'failed', number>>
 
 async function compare(flags: Flags, { signal, stops }: Scope): Promise<Report> {
   requireFillable(flags)
-  const folder = mkdtempSync(join(tmpdir(), 'agora-backups-'))
-  stops.add(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = stops.use(mkdtempDisposableSync(join(tmpdir(), 'agora-backups-'))).path
   say('Starting SeaweedFS ...')
   const weed = await startSeaweed(folder, flags.basePort + portsApart)
-  stops.add(() => weed.stop())
+  stops.defer(() => weed.stop())
   const store = {
     BACKUP_S3_URL: weed.settings.PICTURES_S3_URL,
     BACKUP_S3_ACCESS_KEY: weed.settings.PICTURES_S3_ACCESS_KEY,
@@ -61,7 +60,7 @@ async function compare(flags: Flags, { signal, stops }: Scope): Promise<Report> 
       orders: part(flags.orders),
       photos: part(flags.photos),
     }
-    const runs = await inScope(signal, (scope) => measure({ ...flags, ...size }, store, scope))
+    const runs = await measure({ ...flags, ...size }, store, signal)
     const all = (name: Exclude<keyof Run, 'size'>): number[] => runs.map((run) => run[name])
     peaks.push(median(all('peakBytes')))
     failed += sum(all('failed'))
@@ -82,9 +81,11 @@ async function compare(flags: Flags, { signal, stops }: Scope): Promise<Report> 
   return { paragraphs: [machineLine(), table(header, rows), ratio], isFailed: failed > 0 }
 }
 
-async function measure(flags: Flags, store: Environment, scope: Scope): Promise<Run[]> {
-  const { signal } = scope
-  const cluster = newSmallestCluster(scope)
+async function measure(flags: Flags, store: Environment, signal: AbortSignal): Promise<Run[]> {
+  await using scope = newScope(signal)
+  // A comparison of all rows would slow down some runs of the large marketplace.
+  const settings = { GROUP_CHECK_INTERVAL_MS: '0' }
+  const cluster = new NewCluster(scope, { flags: smallestFlags, settings })
   const target = await startFilled(cluster, flags, signal)
   const crowd = new Crowd(target)
   await crowd.gather(mixes.buy, flags.clients, signal)

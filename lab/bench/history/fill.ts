@@ -20,12 +20,19 @@ import { processEnvironment } from '../../../platform/config.ts'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import { until } from '../../../platform/until.ts'
 import { createSellerClient } from '../../../seller/api.ts'
-import { inScope, type Scope } from '../benchmark.ts'
+import { close, newScope, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
 import type { NewCluster, Target } from '../marketplace/cluster.ts'
-import { address, inDatabaseOf } from '../orders/fill.ts'
+import { inDatabaseOf } from '../marketplace/database.ts'
 import { newPhoto, photoType, serialsWithPhoto } from './photo.ts'
 import * as rows from './rows.ts'
+
+export const address = {
+  name: 'Ada Lovelace',
+  line1: '12 Main Street',
+  city: 'Boulder',
+  country: 'US',
+}
 
 /** `photos`: in the rows. */
 export type Size = rows.Counts & { readonly photos: number }
@@ -58,39 +65,43 @@ export async function startFilled(
   const model = await placeOrder(first, signal)
   await untilAtRest(first)
   await cluster.stop()
-  await inScope(signal, async (scope) => {
-    const [customers, products] = await Promise.all([
-      openDatabases(first.cluster, 'customers', scope),
-      openDatabases(first.cluster, 'products', scope),
-    ])
-    await inAll([...customers, ...products], rows.temporaryTables(size, model))
-    await carryOut(rows.inCustomers(size, model), customers, signal)
-    await copyPayments(first.cluster, customers[0] as Client)
-    const hashes = await addPhotos(products, size, signal)
-    await inAll(products, rows.itemsTableSql, [itemsJson(size, first.currency, hashes)])
-    await carryOut(rows.inProducts(size, model), products, signal)
-  })
+  await copyRows(first, size, model, signal)
   say('Starting it ...')
   return await cluster.start(basePort)
 }
 
+async function copyRows(
+  { cluster, currency }: Target,
+  size: Size,
+  model: rows.Model,
+  signal: AbortSignal,
+): Promise<void> {
+  await using scope = newScope(signal)
+  const [customers, products] = await Promise.all([
+    openDatabases(cluster, 'customers', scope),
+    openDatabases(cluster, 'products', scope),
+  ])
+  await inAll([...customers, ...products], rows.temporaryTables(size, model))
+  await carryOut(rows.inCustomers(size, model), customers, signal)
+  await copyPayments(cluster, customers[0] as Client)
+  const hashes = await addPhotos(products, size, signal)
+  await inAll(products, rows.itemsTableSql, [itemsJson(size, currency, hashes)])
+  await carryOut(rows.inProducts(size, model), products, signal)
+}
+
 async function placeOrder(target: Target, signal: AbortSignal): Promise<rows.Model> {
   const options = { ca: target.ca, signal: () => signal }
-  const seller = createSellerClient({ ...options, servers: target.sellers })
-  const buyer = createBuyerClient({ ...options, servers: target.buyers })
-  try {
-    const login = { username: 'warehouse-1', password: demoPassword }
-    await seller.createAccount(login)
-    await Promise.all([seller.login(login), signUp(buyer, 'buyer-1')])
-    const { item } = await seller.createItem(generatedItem(0, target.currency))
-    await buyer.addToCart(item.id, 1)
-    const { id: purchaseId } = await buyer.buy(await buyer.setDelivery({ address }), goodCard)
-    await seller.shipOrder((await seller.listOrders()).items[0]?.id ?? 0)
-    return { purchaseId, price: item.price.amount, nowUnixMs: Date.now() }
-  } finally {
-    seller.close()
-    buyer.close()
-  }
+  using stops = new DisposableStack()
+  const seller = stops.adopt(createSellerClient({ ...options, servers: target.sellers }), close)
+  const buyer = stops.adopt(createBuyerClient({ ...options, servers: target.buyers }), close)
+  const login = { username: 'warehouse-1', password: demoPassword }
+  await seller.createAccount(login)
+  await Promise.all([seller.login(login), signUp(buyer, 'buyer-1')])
+  const { item } = await seller.createItem(generatedItem(0, target.currency))
+  await buyer.addToCart(item.id, 1)
+  const { id: purchaseId } = await buyer.buy(await buyer.setDelivery({ address }), goodCard)
+  await seller.shipOrder((await seller.listOrders()).items[0]?.id ?? 0)
+  return { purchaseId, price: item.price.amount, nowUnixMs: Date.now() }
 }
 
 /** A replica that applied a command about the models after the copying would diverge. */
@@ -129,7 +140,7 @@ async function openDatabases(
     const runtimeName = `${kind}-${id}`
     const dataDir = join(directory.path, runtimeName)
     const postgres = await startPostgres({ dataDir, runtimeName })
-    stops.add(() => postgres.stop())
+    stops.defer(() => postgres.stop())
     clients.push(await postgres.connect('fill'))
   }
   return clients

@@ -2,7 +2,7 @@
  * `./agora bench space`: the bytes that an item, an order and a photo take, and what photos in an
  * object store add to a large marketplace.
  */
-import { createReadStream, mkdtempSync, rmSync, statSync } from 'node:fs'
+import { createReadStream, mkdtempDisposableSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -12,11 +12,11 @@ import { backup } from '../../../operations/backup/backup.ts'
 import type { Line } from '../../../operations/backup/file.ts'
 import { seedGenerated } from '../../../operations/demo/seed.ts'
 import { startSeaweed } from '../../../platform/object-store/seaweed.ts'
-import { basePortOption, benchmark, inScope, type Report, type Scope } from '../benchmark.ts'
+import { basePortOption, benchmark, newScope, type Report, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
-import { NewCluster, type Target } from '../marketplace/cluster.ts'
+import { NewCluster, smallestFlags, type Target } from '../marketplace/cluster.ts'
 import { portsApart } from '../marketplace/turns.ts'
-import { inDatabaseOf } from '../orders/fill.ts'
+import { inDatabaseOf } from '../marketplace/database.ts'
 import { machineLine, sum, table } from '../report.ts'
 import { requireFillable, type Size, startFilled, untilAtRest, withSizeOptions } from './fill.ts'
 import { serialsWithPhoto } from './photo.ts'
@@ -33,7 +33,7 @@ export function spaceBench(): Command {
 }
 
 /** All replicas of a group have the same tables. */
-const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
+const flags = smallestFlags
 
 /** Their rows expire, or their number is bounded. */
 const passingTables = 'results changes sessions carts attempts activity outbox actions'.split(' ')
@@ -47,15 +47,14 @@ type Surroundings = {
 
 async function measure(given: Flags, { signal, stops }: Scope): Promise<Report> {
   requireFillable(given)
-  const folder = mkdtempSync(join(tmpdir(), 'agora-space-'))
-  stops.add(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = stops.use(mkdtempDisposableSync(join(tmpdir(), 'agora-space-'))).path
   say('Starting SeaweedFS ...')
   const weed = await startSeaweed(folder, given.basePort + portsApart)
-  stops.add(() => weed.stop())
+  stops.defer(() => weed.stop())
   const surroundings = { folder, store: weed.settings }
-  const each = await inScope(signal, (scope) => measureEach(given, surroundings, scope))
+  const each = await measureEach(given, surroundings, signal)
   say(each)
-  const whole = await inScope(signal, (scope) => measureWhole(given, surroundings, scope))
+  const whole = await measureWhole(given, surroundings, signal)
   return { paragraphs: [machineLine(), each, whole] }
 }
 
@@ -63,9 +62,9 @@ async function measure(given: Flags, { signal, stops }: Scope): Promise<Report> 
 async function measureEach(
   { sample, basePort }: Flags,
   { folder, store }: Surroundings,
-  scope: Scope,
+  signal: AbortSignal,
 ): Promise<string> {
-  const { signal } = scope
+  await using scope = newScope(signal)
   const settings = { PAYOUT_HOLD_DAYS: '0', ARGON2_MEMORY_KIB: '1024' }
   const cluster = new NewCluster(scope, { flags, settings })
   const target = await cluster.start(basePort)
@@ -101,10 +100,11 @@ async function measureEach(
 async function measureWhole(
   { items, orders, photos, basePort }: Flags,
   { folder, store }: Surroundings,
-  scope: Scope,
+  signal: AbortSignal,
 ): Promise<string> {
+  await using scope = newScope(signal)
   const cluster = new NewCluster(scope, { flags, settings: store })
-  const target = await startFilled(cluster, { items, orders, photos: 0, basePort }, scope.signal)
+  const target = await startFilled(cluster, { items, orders, photos: 0, basePort }, signal)
   const read = async (): Promise<number[]> => {
     say('Making a backup ...')
     const [products = 0] = await tableBytes(target, [])
@@ -112,7 +112,7 @@ async function measureWhole(
   }
   const without = await read()
   say(`Uploading ${photos} photos ...`)
-  await uploadPhotos(target, serialsWithPhoto(items, photos), scope.signal)
+  await uploadPhotos(target, serialsWithPhoto(items, photos), signal)
   const after = await read()
   const rows = ['tables of a products replica', 'backup'].map((title, place) => {
     const [own = 0, other = 0] = [after[place], without[place]]

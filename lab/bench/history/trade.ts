@@ -8,8 +8,9 @@ import { demoPassword } from '../../../operations/demo/items.ts'
 import { goodCard, signUp } from '../../../operations/demo/people.ts'
 import { seededRandom } from '../../../common/random.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
+import { close } from '../benchmark.ts'
 import type { Target } from '../marketplace/cluster.ts'
-import { inDatabaseOf } from '../orders/fill.ts'
+import { inDatabaseOf } from '../marketplace/database.ts'
 import { newPhoto } from './photo.ts'
 import { ordersPerBuyer } from './rows.ts'
 
@@ -75,16 +76,13 @@ async function withSellers(
   work: (sellerOf: (item: Item) => SellerClient) => Promise<void>,
 ): Promise<void> {
   const clients = new Map<number, SellerClient>()
-  try {
-    for (const warehouse of new Set(items.map((item) => item.warehouse))) {
-      const client = createSellerClient({ servers, ca, signal: () => signal })
-      clients.set(warehouse, client)
-      await client.login({ username: `warehouse-${warehouse}`, password: demoPassword })
-    }
-    await work(({ warehouse }) => clients.get(warehouse) as SellerClient)
-  } finally {
-    for (const client of clients.values()) client.close()
+  using stops = new DisposableStack()
+  for (const warehouse of new Set(items.map((item) => item.warehouse))) {
+    const client = createSellerClient({ servers, ca, signal: () => signal })
+    clients.set(warehouse, stops.adopt(client, close))
+    await client.login({ username: `warehouse-${warehouse}`, password: demoPassword })
   }
+  await work(({ warehouse }) => clients.get(warehouse) as SellerClient)
 }
 
 async function inParallel<T>(all: readonly T[], work: (one: T) => Promise<unknown>): Promise<void> {

@@ -67,6 +67,9 @@ export const thisBuild: Setup = {
   items: undefined,
 }
 
+/** One process of each kind. */
+export const smallestFlags = '--customers 1 --products 1 --sellers 1 --buyers 1'.split(' ')
+
 export function runningTarget(dataDir: string): Target {
   const cluster = existingCluster(dataDir)
   refuseUnlessDemo(cluster.directory, 'a benchmark adds items and buys those of others')
@@ -108,7 +111,7 @@ export class NewCluster {
     this.#signal = signal
     this.#databaseUrl = ownDatabase(given, basename(this.#directory.path))
     this.#settings = { ...given, ...(this.#databaseUrl && { DATABASE_URL: this.#databaseUrl }) }
-    stops.add(() => this.#remove())
+    stops.defer(() => this.#remove())
   }
 
   /** As people do it: with `npm start`. `settings` are for this start only. */

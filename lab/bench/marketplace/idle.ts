@@ -1,7 +1,7 @@
 /** `./agora bench idle`: how long a marketplace takes to start, and what it uses without clients. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command } from 'commander'
-import { basePortOption, benchmark, inScope, type Report, type Scope } from '../benchmark.ts'
+import { basePortOption, benchmark, newScope, type Report, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
 import { readMemoryMiB, readProcessorUse, totalMs, usedBetween } from '../processor-time.ts'
 import { machineLine, formatRatios, median, table } from '../report.ts'
@@ -41,7 +41,7 @@ async function compare(flags: IdleFlags, { signal }: Scope): Promise<Report> {
   for (let round = 1; round <= flags.repeat; round += 1) {
     for (const { setup, runs } of sides) {
       say(`${setup.name}, run ${round} ...`)
-      runs.push(await inScope(signal, (scope) => measure(setup, flags, scope)))
+      runs.push(await measure(setup, flags, signal))
     }
   }
   const rows = figures.map((figure) => {
@@ -56,8 +56,8 @@ async function compare(flags: IdleFlags, { signal }: Scope): Promise<Report> {
 }
 
 /** The first start creates the databases. */
-async function measure(setup: Setup, flags: IdleFlags, scope: Scope): Promise<Figures> {
-  const { signal } = scope
+async function measure(setup: Setup, flags: IdleFlags, signal: AbortSignal): Promise<Figures> {
+  await using scope = newScope(signal)
   const cluster = new NewCluster(scope, setup)
   const start = async () => {
     const startedAtMs = performance.now()

@@ -1,4 +1,4 @@
-/** What `./agora bench stores` measures. Each function opens stores of its own. */
+/** Many sales at a till, and many orders for several stores. Each function opens stores of its own. */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient } from '../../../buyer/api.ts'
 import { allPages } from '../../../common/pages.ts'

@@ -46,19 +46,19 @@ process.exit()
 async function run(flags: Flags, { signal, stops }: Scope): Promise<Report> {
   console.log(`Seed ${flags.seed}. Starting a marketplace ...`)
   const folder = mkdtempSync(join(tmpdir(), 'agora-disk-drill-'))
-  stops.add(() => rmSync(folder, { recursive: true, force: true }))
+  stops.defer(() => rmSync(folder, { recursive: true, force: true }))
   // PostgreSQL may run as another user.
   chmodSync(folder, 0o755)
   const access = await openStore(flags.store, join(folder, 'store'), stops)
   const stripe = flags.stripe ? await startStandIn() : undefined
-  stops.add(() => stripe?.close())
+  stops.defer(() => stripe?.close())
   const keyFile = join(folder, 'backup.key')
   const settings = {
     BACKUP_KEY: (await createKeyFile(keyFile)).setting,
     ...(flags.changesSeconds && { BACKUP_CHANGES_SECONDS: String(flags.changesSeconds) }),
   }
   const victim = new Victim(join(folder, 'machine'))
-  stops.add(() => victim.remove())
+  stops.defer(() => victim.remove())
   const stage = { victim, stripe, keyFile, access, settings }
   const report = await unlessAborted(drill(stage, flags.rounds, flags.seed), signal)
   if (flags.report) writeFileSync(flags.report, JSON.stringify(report))

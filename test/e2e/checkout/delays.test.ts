@@ -22,7 +22,7 @@ afterAll(() => market?.remove())
 describe('a purchase that is held up', () => interruptionRules(() => market))
 describe('the queue', () => queueRules(() => market))
 
-// `./agora bench spike` does the same with 2,000 purchases. queue.ts shows who comes first.
+// `./agora bench features spike` does the same with 2,000 purchases. queue.ts shows who comes first.
 it('a spike sells each unit and serves everybody, while a server dies [W1, W4]', async () => {
   await startAgain(market, 'buyer-0')
   const halfway = () => kill(market, 'buyer-1')

@@ -1,12 +1,12 @@
 /** What the tests of money share: the terms of their cluster, and what its operator does. */
 import { randomBytes } from 'node:crypto'
-import { asOperator, inTime } from '../../../lab/bench/ledger/fill.ts'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import { parsePayoutId, type PayoutState } from '../../../common/ledger/payouts.ts'
 import type { Money } from '../../../common/money.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import type { SellerClient } from '../../../seller/api.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
+import { asOperator, inTime } from './operator-calls.ts'
 
 export const HOLD_MS = 864
 export const terms = { COMMISSION_PERCENT: '10', PAYOUT_HOLD_DAYS: '0.00001' } as const

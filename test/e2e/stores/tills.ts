@@ -266,7 +266,7 @@ export function tillTests(town: () => Town): void {
     expect(await seller.removeItems([itemId])).toBe(1)
   })
 
-  // `./agora bench stores` does the same with 10,000 on a whole cluster, and takes the time.
+  // `./agora bench features stores` does the same with 10,000 on a whole cluster, and takes the time.
   it('reports hundreds of sales after it was offline, each of them once [T4]', async () => {
     const { street } = await town().newTrade(0)
     expect((await measureTill(street, 600)).counted).toBe(1_200)

@@ -31,7 +31,7 @@ export function bench(words: readonly string[], environment: Record<string, stri
   const [command = ''] = words
   const hasParentDir = ['raft', 'broadcast'].includes(command)
   const where = [
-    ...(['search', 'network'].includes(command) ? [] : ['--base-port', String(firstPort)]),
+    ...(command === 'network' ? [] : ['--base-port', String(firstPort)]),
     ...(hasParentDir ? ['--parent-dir', folder] : []),
   ]
   const argv = [assetPath('dist/launcher/main.js'), 'bench', ...words, ...where]

@@ -1,7 +1,7 @@
-/** `./agora bench` of a marketplace, of search and of commands: it reports, and leaves nothing. */
+/** `./agora bench` of a marketplace: it reports, and leaves nothing. */
 import { describe, expect, it } from 'vitest'
 import { packageRoot } from '../../../platform/assets.ts'
-import { linux, needs, program } from '../../../platform/testing/needs.ts'
+import { linux, needs } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { nodeOptionsWith } from '../../../lab/torture/cluster/settings.ts'
 import { bench } from './command.ts'
@@ -32,34 +32,6 @@ describe('./agora bench', needs(linux), () => {
     )
     expect(await ended, said.err).toBe(0)
     expect(said.out).toMatch(/processor ms\*\* \| [\d.]+ \| [\d.]+ \| [\d.]+ \(/)
-    expect(processes()).toEqual([])
-  })
-
-  it('measures sending changes and rolling forward', needs(program('weed')), async () => {
-    const sizes =
-      '--smallest --clients 2 --warm-up 1 --seconds 2 --repeat 1 --interval 10 --load 20'
-    const { said, ended, processes } = bench(['changes', ...sizes.split(' ')])
-    expect(await ended, said.err).toBe(0)
-    expect(said.out).toMatch(/this : without a store[^#]*processor ms\*\* \| [\d.]+ \| [\d.]+ \|/)
-    expect(said.out).toMatch(/\*\*requests\*\* \| [1-9]/)
-    expect(said.out).not.toContain('PUT of changes')
-    expect(said.out).toMatch(/Rolling forward takes [\d.]+ of the time/)
-    expect(processes()).toEqual([])
-  })
-
-  it.each([
-    ['search --items 3000 --repeat 5', /\| misspelt \| [\d.]+ \| finds nothing \| [\d.]+ \|/],
-    [
-      'commands --items 20 --orders 20 --photos 1 --repeat 1',
-      /median of [1-9]\d REST reads[^#]*`restore backup`.* \| [\d.]+ \| [\d.]+ \|/,
-    ],
-  ])('%s reports, and leaves no process behind', async (words, report) => {
-    const { said, ended, processes } = bench(words.split(' '), {
-      // The address of another marketplace. Nothing answers there.
-      SELLER_SERVERS: `127.0.0.1:${firstPort + 1_900}`,
-    })
-    expect(await ended, said.err).toBe(0)
-    expect(said.out).toMatch(report)
     expect(processes()).toEqual([])
   })
 })

@@ -1,6 +1,6 @@
 /** A seller with a receipt and an open payout, before a backup and after its restore. */
 import { expect } from 'vitest'
-import { inTime } from '../../../lab/bench/ledger/fill.ts'
+import { inTime } from '../../e2e/money/operator-calls.ts'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import type { ProductGroup } from '../../../db-products/api.ts'
 import { goodCard, lamp, password, usd } from '../../../operations/demo/people.ts'

@@ -61,7 +61,7 @@ class Connection {
     const headEnd = text.indexOf('\r\n\r\n')
     this.#head = headEnd < 0 ? text : ''
     if (headEnd < 0) return false
-    const bodyBytes = headerIn(text, /\r\nContent-Length: (\d+)/)
+    const bodyBytes = headerIn(text, /\r\nContent-Length: (\d+)/i)
     this.#status = Number(text.slice(9, 12))
     this.#retryAfterSeconds = this.#status === 503 ? headerIn(text, /\r\nRetry-After: (\d+)/) : 0
     this.#bodyBytesLeft = headEnd + 4 + bodyBytes - text.length

@@ -67,7 +67,7 @@ export class Load {
     while (this.#underWay > 0) await sleep(10, undefined, { signal: this.#signal })
   }
 
-  stop(): void {
+  [Symbol.dispose](): void {
     clearInterval(this.#timer)
   }
 
