@@ -3,7 +3,7 @@
 // It is not in dist/: without it, `npx agora` would look for a package of this name in the registry.
 import { existsSync } from 'node:fs'
 import process from 'node:process'
-import { exitIfNodeIsTooOld } from './node-version.cjs'
+import { exitIfNodeIsTooOld } from '#node-version'
 
 const main = new URL('../dist/launcher/main.js', import.meta.url)
 

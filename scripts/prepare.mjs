@@ -20,7 +20,7 @@ import {
 import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { exitIfNodeIsTooOld } from './node-version.cjs'
+import { exitIfNodeIsTooOld } from '#node-version'
 
 exitIfNodeIsTooOld()
 // With the umask 000 of some services, everybody could change the programs.
