@@ -14,7 +14,7 @@ import { audit, type AuditReport } from '../audit/audit.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { withHome } from '../cluster/consortium/home.ts'
 import { newWrite, withDeadline, withOffice } from '../cluster/office/calls.ts'
-import { disputedIn } from '../settle/disputes.ts'
+import { discrepanciesIn } from '../settle/discrepancies.ts'
 import { settle } from '../settle/settle.ts'
 import { unlessRefused } from '../settle/steps.ts'
 import { type PictureSource, restorePictures } from './pictures.ts'
@@ -133,9 +133,10 @@ async function deleteAccount(office: Office, deleted: Deleted): Promise<void> {
 
 /** Tells the operator the result. What was only under way during the backup is no difference. */
 export function reportAudit(report: AuditReport): ExitCode {
-  const disputed = disputedIn(report)
-  const differences = [...disputed.values()].flat()
-  const underWay = new Set(report.differences.map(({ subject }) => subject)).size - disputed.size
+  const discrepancies = discrepanciesIn(report)
+  const differences = [...discrepancies.values()].flat()
+  const underWay =
+    new Set(report.differences.map(({ subject }) => subject)).size - discrepancies.size
   const { purchases, payments, items } = report.covered
   const found = differences.length === 0 ? 'no differences' : `differences: ${differences.length}`
   const checked = `${purchases} purchases, ${payments} payments and ${items} items`

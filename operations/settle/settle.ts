@@ -37,7 +37,7 @@ import { refuseMisfits } from '../cluster/groups/parts.ts'
 import { withDeadline, withOffice } from '../cluster/office/calls.ts'
 import { adviceOn, adviceWithoutBooks, portalOrderAdvice } from './advice.ts'
 import { endWaiting, requireSettleable } from './binding.ts'
-import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
+import { booksToSettle, discrepanciesIn, lookAt } from './discrepancies.ts'
 import { recordLost } from './lost-payments.ts'
 import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
 import { settlePartnersSales } from './partners-sales.ts'
@@ -154,7 +154,7 @@ async function settleAll(
     await unlessRefused(note(settling, steps))
     if (steps.length > 0) done.set(id, steps)
   }
-  for (const [purchaseId, differences] of disputedIn(before)) {
+  for (const [purchaseId, differences] of discrepanciesIn(before)) {
     const books = await booksToSettle(purchaseId, differences, purchases(sources))
     if (books === undefined) continue
     const settling = isPortalOrder(purchaseId)
@@ -162,7 +162,7 @@ async function settleAll(
       : settlePurchase(books, parts.steps)
     await carryOut(purchaseId, settling)
   }
-  for (const waiting of await listLost(disputedIn(before).keys(), parts, undone)) {
+  for (const waiting of await listLost(discrepanciesIn(before).keys(), parts, undone)) {
     const taking = { ...call, groups: parts.steps.products, restock: false }
     const [id, steps] = [waiting.lost.purchaseId, await countLostUnits(waiting, taking)]
     if (steps.length > 0) done.set(id, [...(done.get(id) ?? []), ...steps])
@@ -175,16 +175,17 @@ async function settleAll(
   requireStripe(sources)
   for (const lost of voided) await advanceLost(call, lost, 'refunded', { amountLeft: 0 })
   const lostSellers = await findLostSellers(parts)
-  const after = disputedIn(before).size > 0 ? await look() : before
-  const disputed = disputedIn(after)
+  const after = discrepanciesIn(before).size > 0 ? await look() : before
+  const discrepancies = discrepanciesIn(after)
   const named: Named[] = []
-  for (const [subject, differences] of disputed) named.push(await name(subject, differences, parts))
+  for (const [subject, differences] of discrepancies)
+    named.push(await name(subject, differences, parts))
   const open = new Set(after.differences.map(({ subject }) => subject))
   return {
     settled: [...done].map(([purchaseId, steps]) => ({ purchaseId, steps })),
     named,
     lostPayments: after.lostPayments,
-    open: [...open].filter((subject) => !disputed.has(subject)),
+    open: [...open].filter((subject) => !discrepancies.has(subject)),
     lostSellers,
     skipped: after.skipped,
   }

@@ -4,7 +4,7 @@ import type { PurchaseBooks } from '../../../../operations/audit/checks/books.ts
 import { checkPurchase } from '../../../../operations/audit/checks/purchase.ts'
 import type { Difference } from '../../../../operations/audit/difference.ts'
 import { newWrite, withDeadline } from '../../../../operations/cluster/office/calls.ts'
-import { booksToSettle, lookAt } from '../../../../operations/settle/disputes.ts'
+import { booksToSettle, lookAt } from '../../../../operations/settle/discrepancies.ts'
 import { settlePurchase } from '../../../../operations/settle/purchase.ts'
 import { id, type Parts } from './parts.ts'
 import { stocked, tell } from './stories.ts'
@@ -24,15 +24,15 @@ async function settle(books: PurchaseBooks, { steps }: Parts): Promise<string[]>
 it('settles a purchase only for a difference that the audit has found, and that is still there', async () => {
   const parts = await tell({ groups: [1] })
   parts.goBack(0, ({ purchase }) => purchase?.state === 'reserved')
-  const disputed = parts.goBack(3, ({ payment }) => payment === null)
+  const unsound = parts.goBack(3, ({ payment }) => payment === null)
   const sound = parts.goBack(1, isHeld)
-  const found = checkPurchase(disputed)
+  const found = checkPurchase(unsound)
   const late: Difference = { kind: 'partner-statement', subject: id, facts: {}, sentence: '' }
 
-  expect(await booksToSettle(id, found, showing(disputed))).toBe(disputed)
+  expect(await booksToSettle(id, found, showing(unsound))).toBe(unsound)
   expect(await booksToSettle(id, found, showing(sound))).toBeUndefined()
   expect(await booksToSettle(id, [late], showing(sound))).toBeUndefined()
-  expect(await booksToSettle(id, [late], showing(disputed))).toBeUndefined()
+  expect(await booksToSettle(id, [late], showing(unsound))).toBeUndefined()
 })
 
 it('does not take an item for a lost purchase', async () => {

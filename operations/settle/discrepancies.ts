@@ -10,12 +10,14 @@ import { isPortalOrder } from './portal-order.ts'
 type Purchases = Pick<Subject, 'look'>
 
 /** What is only stuck needs nothing but a buyer server. */
-const isDispute = ({ kind }: Difference): boolean => !kind.endsWith('-stuck')
+const isDiscrepancy = ({ kind }: Difference): boolean => !kind.endsWith('-stuck')
 
 /** By subject. */
-export function disputedIn({ differences }: AuditReport): Map<string, AuditReport['differences']> {
+export function discrepanciesIn({
+  differences,
+}: AuditReport): Map<string, AuditReport['differences']> {
   const all = [...groupBy(differences, ({ subject }) => subject)]
-  return new Map(all.filter(([, own]) => own.some(isDispute)))
+  return new Map(all.filter(([, own]) => own.some(isDiscrepancy)))
 }
 
 /** Undefined if it is no purchase of ours and no order at a portal, or its rows cannot be trusted. */
@@ -44,6 +46,6 @@ export async function booksToSettle(
   purchases: Purchases,
 ): Promise<PurchaseBooks | undefined> {
   const { books, differences = [] } = (await lookAt(id, purchases)) ?? {}
-  const known = new Set(audited.filter(isDispute).map(identityOf))
+  const known = new Set(audited.filter(isDiscrepancy).map(identityOf))
   return differences.some((one) => known.has(identityOf(one))) ? books : undefined
 }
