@@ -19,7 +19,8 @@ const pauseMaxEntries = 256
 
 /**
  * Somebody has waited too long. For the next entry, this member behaves as without a sole sender. If
- * that happens again at once, a partner is slow: then it does so for four times as many entries.
+ * that happens again at once, a quorum peer is slow: then it does so for four times as many
+ * entries.
  */
 export function interruptStreak({ config }: Node, { streak }: ViewState): void {
   const sinceEntries = streak.entries - config.soleSenderEntries
@@ -43,19 +44,19 @@ export function soleSender(
 }
 
 /** The members after the sole sender, with which it makes a quorum. */
-export function partnersOf(sender: MemberId, { members }: View, quorum: number): MemberId[] {
+export function quorumPeersOf(sender: MemberId, { members }: View, quorum: number): MemberId[] {
   const ids = [...members, ...members].map(({ id }) => id)
   const place = ids.indexOf(sender)
   return ids.slice(place + 1, place + quorum)
 }
 
-/** The sole sender and its partners write at once. */
+/** The sole sender and its quorum peers write at once. */
 export function mayDelayWrite(node: Node, viewState: ViewState): boolean {
   const { log, nowMs, quorum, self } = node
   const { streak, view } = viewState
   const hasEntries = log.completeUpTo > log.persistingUpTo
   const sender = (hasEntries ? soleSender(node, viewState) : undefined) ?? self
-  const isSpare = sender !== self && !partnersOf(sender, view, quorum).includes(self)
+  const isSpare = sender !== self && !quorumPeersOf(sender, view, quorum).includes(self)
   const mayDelay = isSpare && nowMs < streak.writeAtMs
   streak.writeAtMs = mayDelay ? Math.min(streak.writeAtMs, nowMs + writeDelayMs) : Infinity
   return mayDelay

@@ -2,7 +2,7 @@
 import { assert } from '../../../common/assert.ts'
 import type { Outgoing, PassedBarrier } from '../../protocol.ts'
 import { headerOf, type Node } from '../node.ts'
-import { partnersOf, soleSender } from '../ordering/sole-sender.ts'
+import { quorumPeersOf, soleSender } from '../ordering/sole-sender.ts'
 import { noteEntry, noteReader } from '../ordering/streak.ts'
 import { takeTurn } from '../ordering/take-turn.ts'
 import { higher, logIndexOf } from '../view.ts'
@@ -43,7 +43,7 @@ export function takeBarriers(node: Node): PassedBarrier[] {
     // others, too.
     const recipients =
       soleSender(node, state.viewState) === self
-        ? partnersOf(self, view, quorum)
+        ? quorumPeersOf(self, view, quorum)
         : peers.heardLast(barriers.answersNeeded, round)
     for (const to of recipients) outbox.send(to, [{ kind: 'barrierAsk', round }])
   }

@@ -1,7 +1,7 @@
 /**
  * npm run drill:feed -- [--minutes N] [--seed S] [--rate N]
  *
- * Partners and buyers trade while replicas, portals, brokers and readers are killed. Then the
+ * Businesses and buyers trade while replicas, portals, brokers and readers are killed. Then the
  * orders and the stock must be as acknowledged, and each reader's copy must equal the database. The
  * exit code is 1 if not.
  */

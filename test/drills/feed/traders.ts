@@ -1,5 +1,5 @@
 /**
- * Twenty partners and two buyers who want the same ten products, and a seller whose item they
+ * Twenty businesses and two buyers who want the same ten products, and a seller whose item they
  * order, too. Each repeats a call until it has an answer, and remembers what was acknowledged.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -17,13 +17,13 @@ import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 
 /** Some sell out soon, and some never. */
 const unitsPutUp = [5, 20, 50, 100, 300, 1_000, 3_000, 10_000, 100_000, 1_000_000]
-const partnerCount = 20
+const businessCount = 20
 const openOrdersMax = 6
 const acknowledgedMin = 200
 
 /** `lines`: units by product. */
 type Order = { readonly lines: Readonly<Record<string, number>>; readonly state: string }
-type Partner = {
+type Business = {
   readonly id: string
   readonly portal: PortalClient
   readonly orders: Map<string, Order>
@@ -34,7 +34,7 @@ export class Traders {
   readonly counts = { acknowledged: 0, refused: 0 }
   readonly seller: SellerClient
   readonly #buyers: readonly BuyerClient[]
-  readonly #partners: readonly Partner[]
+  readonly #businesses: readonly Business[]
   readonly #products: Product[] = []
   #isStopped = false
 
@@ -42,7 +42,7 @@ export class Traders {
     const portals = [...report.adminPortals, ...report.orderPortals]
     this.seller = seller
     this.#buyers = buyers
-    this.#partners = Array.from({ length: partnerCount }, (_, number) => ({
+    this.#businesses = Array.from({ length: businessCount }, (_, number) => ({
       id: `c${number}`,
       portal: new PortalClient({ portals, giveUpAfterMs: 600_000 }),
       orders: new Map(),
@@ -55,7 +55,7 @@ export class Traders {
   }
 
   async putUp(): Promise<void> {
-    for (const { id, portal } of this.#partners) {
+    for (const { id, portal } of this.#businesses) {
       await portal.call('CreateClient', { CID: id, data: JSON.stringify({ name: id }) })
     }
     for (const [number, putUp] of unitsPutUp.entries()) {
@@ -71,7 +71,7 @@ export class Traders {
   /** Resolves after stop(). Rejects if an answer is wrong. `rate`: steps of all, per second. */
   async trade(seed: number, rate: number | undefined): Promise<void> {
     const steps = [
-      ...this.#partners.map((partner) => (random: Random) => this.#order(partner, random)),
+      ...this.#businesses.map((business) => (random: Random) => this.#order(business, random)),
       ...this.#buyers.map((buyer) => (random: Random) => this.#buy(buyer, random)),
       (random: Random) => this.#comeAndGo(random),
     ]
@@ -96,19 +96,19 @@ export class Traders {
   }
 
   close(): void {
-    for (const { portal } of this.#partners) portal.close()
+    for (const { portal } of this.#businesses) portal.close()
     for (const client of [this.seller, ...this.#buyers]) client.close()
   }
 
   get #portal(): PortalClient {
-    return (this.#partners[0] as Partner).portal
+    return (this.#businesses[0] as Business).portal
   }
 
   async #retrieve(ID: string): Promise<{ itemId: string; quantity: number; held: number }> {
     return JSON.parse((await this.#portal.call('RetrieveProduct', { ID })).data)
   }
 
-  async #order({ id: CID, portal, orders }: Partner, random: Random): Promise<void> {
+  async #order({ id: CID, portal, orders }: Business, random: Random): Promise<void> {
     const open = [...orders].filter(([, { state }]) => state === 'open')
     const isNew = open.length < random.integer(1, openOrdersMax)
     const [OID, before] = isNew
@@ -167,7 +167,7 @@ export class Traders {
   /** What is wrong, in sentences. Purchases that are still open count as wrong. */
   async audit(): Promise<string[]> {
     const wrong: string[] = []
-    for (const { id, portal, orders } of this.#partners) {
+    for (const { id, portal, orders } of this.#businesses) {
       const found = (await portal.ordersOf(id)).map(({ OID, data }): [string, Order] => {
         const { products, state } = JSON.parse(data)
         const lines = products.map((line: { PID: string; quantity: number }) => [
@@ -185,7 +185,7 @@ export class Traders {
       purchases.push(...(await allPages(first, (next) => buyer.nextPage<PurchaseBody>(next))))
     }
     const bought = purchases.flatMap(({ state, lines }) => (state === 'completed' ? lines : []))
-    const orders = this.#partners.flatMap((partner) => [...partner.orders.values()])
+    const orders = this.#businesses.flatMap((business) => [...business.orders.values()])
     for (const { id, itemId, putUp } of this.#products) {
       const unitsIn = (state: string) =>
         sum(orders.map((one) => (one.state === state && one.lines[id]) || 0))

@@ -16,7 +16,7 @@ import { readLedger } from '../payment-ledger.ts'
 import { command } from '../commands.ts'
 import { patientWith, withUsualLimit } from '../patience.ts'
 import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'
-import { closePortals, keys, lines, partnerAt } from '../portals/portal.ts'
+import { closePortals, keys, lines, businessAt } from '../portals/portal.ts'
 import { send } from '../../rest/http.ts'
 import { photo } from '../../../common/metadata/photo.fixture.ts'
 import { cleanPathOf, storeAsItIs } from '../../picture-server.ts'
@@ -27,7 +27,7 @@ const environment = {
   ARGON2_MEMORY_KIB: '1024',
   SESSION_IDLE_SECONDS: '86400',
   PURCHASES_AT_ONCE: '1',
-  PORTAL_KEYS: keys.partner,
+  PORTAL_KEYS: keys.business,
   ...patientWith('slowGroup'),
 }
 const flags = ['--customers', '1', '--products', '3', '--sellers', '1', '--buyers', '1']
@@ -272,26 +272,26 @@ it('the feed has a position for each group, and sellers follow their own [H7]', 
 })
 
 it('the portals retrieve, order, change, deliver and cancel the items of all groups [H9]', async () => {
-  const partner = partnerAt(cluster)
+  const business = businessAt(cluster)
   const [near = '', far = ''] = (await offer()).map((id) => `item:${id}`)
-  const stock = async () => [...(await partner.stock(near)), ...(await partner.stock(far))]
+  const stock = async () => [...(await business.stock(near)), ...(await business.stock(far))]
   // A portal does not wait long for the second group to hear of a decision.
   const expectStock = (...units: number[]) =>
     eventually(async () => expect(await stock()).toEqual(units))
-  const client = await partner.newClient()
-  expect(await partner.create('Order', 'large', lines({ [near]: 1, [far]: 6 }), client)).toBe(422)
-  const order = await partner.newOrder(client, { [near]: 1, [far]: 2 })
-  const other = await partner.newOrder(client, { [far]: 1 })
+  const client = await business.newClient()
+  expect(await business.create('Order', 'large', lines({ [near]: 1, [far]: 6 }), client)).toBe(422)
+  const order = await business.newOrder(client, { [near]: 1, [far]: 2 })
+  const other = await business.newOrder(client, { [far]: 1 })
   await expectStock(4, 1, 2, 3)
-  expect(await partner.remove('Order', other)).toBe(0)
+  expect(await business.remove('Order', other)).toBe(0)
   await expectStock(4, 1, 3, 2)
-  expect(await partner.update('Order', order, lines({ [far]: 4 }))).toBe(0)
+  expect(await business.update('Order', order, lines({ [far]: 4 }))).toBe(0)
 
   const silent = ['products2-0', 'products2-1', 'products2-2']
   for (const name of silent) cluster.signal(name, 'SIGSTOP')
   try {
     expect(
-      await partner.update('Order', order, { state: 'delivered', products: lines({ [far]: 3 }) }),
+      await business.update('Order', order, { state: 'delivered', products: lines({ [far]: 3 }) }),
     ).toBe(0)
     for (const name of ['admin-portal-0', 'order-portal-0']) cluster.signal(name, 'SIGKILL')
   } finally {

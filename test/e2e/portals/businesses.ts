@@ -4,17 +4,17 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { until } from '../../../platform/until.ts'
 import { uniqueName } from '../people.ts'
-import { clientOf, keys, lines, partnerAt } from './portal.ts'
+import { clientOf, keys, lines, businessAt } from './portal.ts'
 import { startBroker } from './receivers.ts'
 
-const named = { PORTAL_KEYS: `acme ${keys.partner},bolt ${keys.otherPartner}` }
+const named = { PORTAL_KEYS: `acme ${keys.business},bolt ${keys.otherBusiness}` }
 
 export function businessRules(cluster: () => TestCluster): void {
-  const both = () => [partnerAt(cluster()), partnerAt(cluster(), keys.otherPartner)] as const
+  const both = () => [businessAt(cluster()), businessAt(cluster(), keys.otherBusiness)] as const
   const businesses = (...words: string[]) =>
     cluster().agora(['businesses', ...words], { environment: named })
-  const idsOf = async (partner: ReturnType<typeof partnerAt>, client: string) =>
-    (await partner.next().ordersOf(client)).map(({ OID }) => OID)
+  const idsOf = async (business: ReturnType<typeof businessAt>, client: string) =>
+    (await business.next().ordersOf(client)).map(({ OID }) => OID)
   let pen: string
   /** More than a page, and than a step of an assignment. */
   const earlier = Array.from({ length: 30 }, (_, n) => `early-${10 + n}`)
@@ -51,9 +51,9 @@ export function businessRules(cluster: () => TestCluster): void {
   /** Resolves when the copies have all changes so far. */
   async function caughtUp(acmes: Map<string, unknown>, bolts: Map<string, unknown>): Promise<void> {
     const mark = uniqueName('mark')
-    for (const partner of both()) {
-      await partner.create('Client', mark, { name: 'Mark' })
-      await partner.create('Order', mark, lines({ [pen]: 1 }), mark)
+    for (const business of both()) {
+      await business.create('Client', mark, { name: 'Mark' })
+      await business.create('Order', mark, lines({ [pen]: 1 }), mark)
     }
     const hasMarks = (copy: Map<string, unknown>) =>
       copy.has(`clients ${mark}`) && copy.has(`orders ${mark}`)
@@ -103,7 +103,7 @@ export function businessRules(cluster: () => TestCluster): void {
     const outside = await startBroker()
     onTestFinished(() => outside.crash())
     const before = await acme.newClient()
-    const [acmes, bolts] = [await copyOf(keys.partner), await copyOf(keys.otherPartner)]
+    const [acmes, bolts] = [await copyOf(keys.business), await copyOf(keys.otherBusiness)]
     const after = await acme.newOrder(before, { [pen]: 1 })
     await acme.create('Client', 'twin', { name: 'Of Acme' })
     await bolt.create('Client', 'twin', { name: 'Of Bolt' })
@@ -128,7 +128,7 @@ export function businessRules(cluster: () => TestCluster): void {
 
   it('earlier rows are shared until the operator assigns them [O13]', async () => {
     const [acme, bolt] = both()
-    const [acmes, bolts] = [await copyOf(keys.partner), await copyOf(keys.otherPartner)]
+    const [acmes, bolts] = [await copyOf(keys.business), await copyOf(keys.otherBusiness)]
     expect(await bolt.update('Client', 'early', { name: 'Still shared' })).toBe(0)
     expect(await acme.retrieve('Client', 'early')).toEqual({ name: 'Still shared' })
     expect(await acme.create('Client', 'early', { name: 'Again' })).toBe(409)

@@ -1,20 +1,20 @@
-/** Partners order while a portal and the leader die. `npm run drill:feed` kills much more. */
+/** Businesses order while a portal and the leader die. `npm run drill:feed` kills much more. */
 import { expect, it } from 'vitest'
 import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { kill, memberWithRole, startAgain } from '../outages.ts'
 import { uniqueName } from '../people.ts'
-import { clientOf, keys, lines, partnerAt } from './portal.ts'
+import { clientOf, keys, lines, businessAt } from './portal.ts'
 
 const putUp = 100_000
 const unitsEach = 2
 
 export function crashRules(cluster: () => TestCluster): void {
   it('each acknowledged order is there once, and the units add up [O11]', async () => {
-    const partner = partnerAt(cluster())
-    const [CID, product] = [await partner.newClient(), await partner.newProduct(putUp)]
+    const business = businessAt(cluster())
+    const [CID, product] = [await business.newClient(), await business.newProduct(putUp)]
     const { orderPortals } = cluster().report
-    const portals = clientOf(orderPortals, keys.partner)
+    const portals = clientOf(orderPortals, keys.business)
     const acknowledged: { OID: string; state: string }[] = []
     let isOver = false
     const keepOrdering = async (state: string): Promise<void> => {
@@ -47,7 +47,7 @@ export function crashRules(cluster: () => TestCluster): void {
     const listed = await portals.ordersOf(CID)
     expect(listed.map(({ OID }) => OID)).toEqual(acknowledged.map(({ OID }) => OID).sort())
     const open = acknowledged.filter(({ state }) => state === 'open')
-    expect(await partner.stock(product)).toEqual([
+    expect(await business.stock(product)).toEqual([
       putUp - unitsEach * acknowledged.length,
       unitsEach * open.length,
     ])

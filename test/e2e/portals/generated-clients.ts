@@ -54,7 +54,7 @@ export function generatedClientTests(cluster: () => TestCluster): void {
   function expectPortalsToWork(folder: string): void {
     const { adminPortals, orderPortals, brokers } = cluster().report
     const addresses = [adminPortals, orderPortals, brokers].map(([first = '']) => first)
-    expectDone('portal-client.py', folder, [...addresses, keys.partner, uniqueName('py')])
+    expectDone('portal-client.py', folder, [...addresses, keys.business, uniqueName('py')])
   }
 
   it.each(['project', 'server'])(

@@ -7,17 +7,17 @@ import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { operatorOf } from '../owners/operator.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
-import { keys, lines, partnerAt } from './portal.ts'
+import { keys, lines, businessAt } from './portal.ts'
 
 export function hidingRules(cluster: () => TestCluster): void {
   it('a hidden item is found and bought by nobody, but open orders go on [X3]', async () => {
     const { report } = cluster()
-    const [operator, partner] = [operatorOf(cluster()), partnerAt(cluster())]
+    const [operator, business] = [operatorOf(cluster()), businessAt(cluster())]
     const [seller, buyer] = [await newSeller(report), await newBuyer(report)]
     const name = uniqueName('x').slice(2)
     const { id } = (await seller.createItem({ ...lamp, name })).item
-    const [productId, client] = [`item:${id}`, await partner.newClient()]
-    const order = await partner.newOrder(client, { [productId]: 2 })
+    const [productId, client] = [`item:${id}`, await business.newClient()]
+    const order = await business.newOrder(client, { [productId]: 2 })
     await buyer.addToCart(id, 1)
     await buyCart(buyer)
     await buyer.addToCart(id, 1)
@@ -28,7 +28,7 @@ export function hidingRules(cluster: () => TestCluster): void {
         await operator.products.listBestsellers({ limit: 100 }, operator.withDeadline()),
       ]
       const inLists = lists.map(({ items }) => items.some((item) => item.id === id))
-      return [...inLists, (await partner.retrieve('Product', productId)) !== null]
+      return [...inLists, (await business.retrieve('Product', productId)) !== null]
     }
 
     await operator.hide(id, 'A fake')
@@ -40,10 +40,10 @@ export function hidingRules(cluster: () => TestCluster): void {
       (await operator.products.getItems({ ids: [id] }, operator.withDeadline())).items,
     ).toMatchObject([{ isRemoved: true, keywords: [] }])
     const put = (units: number) => lines({ [productId]: units })
-    expect(await partner.create('Order', uniqueName('o'), put(1), client)).toBe(404)
-    expect(await partner.update('Order', order, put(3), client)).toBe(404)
-    expect(await partner.update('Order', order, put(1), client)).toBe(0)
-    expect(await partner.update('Order', order, { state: 'delivered' }, client)).toBe(0)
+    expect(await business.create('Order', uniqueName('o'), put(1), client)).toBe(404)
+    expect(await business.update('Order', order, put(3), client)).toBe(404)
+    expect(await business.update('Order', order, put(1), client)).toBe(0)
+    expect(await business.update('Order', order, { state: 'delivered' }, client)).toBe(0)
     await until(() => heard.includes('DELETE'), 'subscribers drop it')
     await seller.changeUnits(id, 1)
     const hidden = { by: 'item', reason: 'A fake' }
@@ -57,13 +57,13 @@ export function hidingRules(cluster: () => TestCluster): void {
   })
 
   it('a business finds and orders no draft, and nothing during a holiday [I26, I27]', async () => {
-    const partner = partnerAt(cluster())
+    const business = businessAt(cluster())
     const seller = await newSeller(cluster().report)
     const { id } = (await seller.createItem({ ...lamp, isDraft: true })).item
-    const [productId, client] = [`item:${id}`, await partner.newClient()]
+    const [productId, client] = [`item:${id}`, await business.newClient()]
     const tryIt = async () => [
-      (await partner.retrieve('Product', productId)) !== null,
-      await partner.create('Order', uniqueName('o'), lines({ [productId]: 1 }), client),
+      (await business.retrieve('Product', productId)) !== null,
+      await business.create('Order', uniqueName('o'), lines({ [productId]: 1 }), client),
     ]
     expect(await tryIt()).toEqual([false, 404])
 
@@ -105,7 +105,10 @@ export function hidingRules(cluster: () => TestCluster): void {
 
 /** What happens to a product from now on, such as `DELETE`. */
 async function listenTo(broker: string | undefined, productId: string): Promise<string[]> {
-  const client = await connectAsync(`mqtt://${broker}`, { username: 'any', password: keys.partner })
+  const client = await connectAsync(`mqtt://${broker}`, {
+    username: 'any',
+    password: keys.business,
+  })
   onTestFinished(() => client.endAsync(true))
   const heard: string[] = []
   client.on('message', (_, payload) => {

@@ -9,7 +9,7 @@ import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp } from '../../../operations/demo/people.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
-import { clientOf, codeOf, keys, partnerAt } from './portal.ts'
+import { clientOf, codeOf, keys, businessAt } from './portal.ts'
 
 export function operatorFeedRules(cluster: () => TestCluster): void {
   const readAll = async (
@@ -48,7 +48,7 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
 
   it('is refused to partners, and with a cursor that is none or too old [N3, N5]', async () => {
     const [portal] = cluster().report.adminPortals
-    expect(await codeOf(readAll(portal, '', keys.partner))).toBe(401)
+    expect(await codeOf(readAll(portal, '', keys.business))).toBe(401)
     expect(await codeOf(readAll(portal, 'abc.1'))).toBe(400)
     await expect(readAll(portal, 'abc.1~abc.1')).rejects.toThrow('begin again without a cursor')
     expect(cluster().agora(['feed', '--cursor', 'abc.1~abc.1']).status).toBe(5)
@@ -59,7 +59,7 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
     const url = `mqtt://${cluster().report.brokers[broker]}`
     const client = connect(url, {
       username: 'any',
-      password: keys.partner,
+      password: keys.business,
       reconnectPeriod: 0,
       ...options,
     })
@@ -79,22 +79,22 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
   it('the broker takes only partners, and passes on nothing that they publish [N6, O9]', async () => {
     await expect(subscribe(0, { password: 'wrong' })).rejects.toThrow('Not authorized')
     await expect(subscribe(0, { protocolVersion: 5 })).rejects.toThrow(/protocol version/i)
-    const partner = partnerAt(cluster())
-    const early = await partner.newClient()
+    const business = businessAt(cluster())
+    const early = await business.newClient()
     const { client, heard } = await subscribe(0)
     expect(heard[0]).toBe('RESET clients')
     expect(heard).toContain(`ADD ${early}`)
     await client.publishAsync('clients', '{"op":"ADD","key":"forged"}', { qos: 2, retain: true })
     await expect(client.subscribeAsync('$SYS/#')).rejects.toThrow()
-    const late = await partner.newClient()
+    const late = await business.newClient()
     await until(() => heard.includes(`ADD ${late}`))
     expect(heard).not.toContain('ADD forged')
     await client.endAsync()
   })
 
   it('a session goes on at another broker, with what was deleted meanwhile [N6]', async () => {
-    const partner = partnerAt(cluster())
-    const id = await partner.newClient()
+    const business = businessAt(cluster())
+    const id = await business.newClient()
     const session = { clientId: uniqueName('m'), clean: false }
     const visit = async (broker: number, options: IClientOptions) => {
       const { client, ...seen } = await subscribe(broker, { ...session, ...options })
@@ -102,14 +102,14 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
       return seen
     }
     await visit(0, {})
-    await partner.remove('Client', id)
+    await business.remove('Client', id)
     const again = await visit(1, {})
     expect(again).toMatchObject({
       isPresent: true,
       heard: expect.arrayContaining([`DELETE ${id}`]),
     })
     expect(again.heard).not.toContain('RESET clients')
-    expect((await visit(0, { password: keys.otherPartner })).isPresent).toBe(false)
+    expect((await visit(0, { password: keys.otherBusiness })).isPresent).toBe(false)
     expect((await visit(0, { clean: true })).heard).toContain('RESET clients')
   })
 
@@ -119,7 +119,7 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
     const newer = await subscribe(1, session)
     // It notices when it next stores its cursor.
     await until(async () => {
-      await partnerAt(cluster()).newClient()
+      await businessAt(cluster()).newClient()
       return !older.client.connected
     })
     expect([newer.isPresent, newer.client.connected]).toEqual([true, true])
@@ -130,7 +130,7 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
     const { client, heard } = await subscribe(0)
     await client.subscribeAsync({ '#': { qos: 1 }, clients: { qos: 0 } })
     for (let count = 0; count < 3; count += 1) {
-      const id = await partnerAt(cluster()).newClient()
+      const id = await businessAt(cluster()).newClient()
       await until(() => heard.includes(`ADD ${id}`))
     }
     client.publish('clients', Buffer.alloc(1_000_000))
@@ -140,7 +140,7 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
 
   it('a session whose cursor is refused is no longer present [N3, N6]', async () => {
     const session = { clientId: uniqueName('m'), clean: false }
-    const name = `mqtt ${createHash('sha256').update(`${keys.partner} ${session.clientId}`).digest('hex')}`
+    const name = `mqtt ${createHash('sha256').update(`${keys.business} ${session.clientId}`).digest('hex')}`
     const cursor = JSON.stringify({ qos: { clients: 1 }, cursors: { clients: 'abc.1' } })
     const group = createPortalsGroupClient({
       members: cluster().report.products.map((one, id) => ({
@@ -153,7 +153,7 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
     const request = { context: { requestId: uniqueName('r') }, name, cursor }
     await group.putBookmark(request, { deadline: { atUnixMs: Date.now() + 60_000 } })
     group.close()
-    const options = { ...session, username: 'any', password: keys.partner, reconnectPeriod: 50 }
+    const options = { ...session, username: 'any', password: keys.business, reconnectPeriod: 50 }
     const client = connect(`mqtt://${cluster().report.brokers[0]}`, options)
     const told: boolean[] = []
     client.on('connect', ({ sessionPresent }) => told.push(sessionPresent))

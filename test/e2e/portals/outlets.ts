@@ -3,7 +3,7 @@ import { Webhook } from 'standardwebhooks'
 import { expect, it } from 'vitest'
 import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
-import { partnerAt } from './portal.ts'
+import { businessAt } from './portal.ts'
 import { type Post, receiverSettings, receiveWebhooks, startBroker } from './receivers.ts'
 
 const idOf = ({ headers }: Post): string | undefined => headers['webhook-id']
@@ -12,20 +12,20 @@ export function outletRules(cluster: () => TestCluster): void {
   it('a webhook is signed, and repeated until it is taken; only then does the next follow [N8]', async ({
     onTestFinished,
   }) => {
-    const partner = partnerAt(cluster())
+    const business = businessAt(cluster())
     const receiver = await receiveWebhooks()
     onTestFinished(receiver.close)
     const { posts } = receiver
     const refused = () => posts.filter(({ isTaken }) => !isTaken)
     const takenWith = (id: string) => posts.findIndex((one) => one.isTaken && one.body.includes(id))
-    const early = await partner.newClient()
+    const early = await business.newClient()
     await until(() => takenWith(early) >= 0, 'the receiver has caught up')
 
     receiver.isTaking = false
     const from = posts.length
-    const first = await partner.newClient()
+    const first = await business.newClient()
     await until(() => refused().length > 0, 'a webhook is refused')
-    const second = await partner.newClient()
+    const second = await business.newClient()
     const before = refused().length
     await until(() => refused().length > before, 'it is repeated, although there is more to send')
     receiver.isTaking = true
@@ -45,23 +45,23 @@ export function outletRules(cluster: () => TestCluster): void {
   it('a broker that crashes gets again what it has forgotten, be it some or all [N7]', async ({
     onTestFinished,
   }) => {
-    const partner = partnerAt(cluster())
+    const business = businessAt(cluster())
     let broker = await startBroker()
     onTestFinished(() => broker.crash())
     const hears = (id: string) => until(() => broker.heard.includes(`ADD ${id}`), `it hears ${id}`)
     const isSettled = () => broker.heard.includes('READY clients') && broker.cursor !== undefined
     await until(isSettled, 'the broker has the present state')
-    const kept = await partner.newClient()
+    const kept = await business.newClient()
     await hears(kept)
     const hasCursorAfter = () =>
       broker.heard.lastIndexOf('CURSOR products') > broker.heard.indexOf(`ADD ${kept}`)
     await until(hasCursorAfter, 'the cursor has followed')
     const onDisk = broker.cursor
-    const forgotten = await partner.newClient()
+    const forgotten = await business.newClient()
     await hears(forgotten)
 
     await broker.crash()
-    const meanwhile = await partner.newClient()
+    const meanwhile = await business.newClient()
     broker = await startBroker(onDisk)
     await hears(meanwhile)
     const update = [kept, forgotten, meanwhile].map((id) => `ADD ${id}`)

@@ -1,11 +1,11 @@
-/** A partner for tests. Its writes resolve with the error code of their Reply. */
+/** A business for tests. Its writes resolve with the error code of their Reply. */
 import { PortalClient, PortalError } from '../../../portals/client.ts'
 import type { TestCluster } from '../../../lab/torture/cluster/temporary-cluster.ts'
 import { uniqueName } from '../people.ts'
 
 export const keys = {
-  partner: 'the-key-of-a-partner',
-  otherPartner: 'the-key-of-another-partner',
+  business: 'the-key-of-a-partner',
+  otherBusiness: 'the-key-of-another-partner',
   operator: 'the-key-of-the-operator',
 } as const
 
@@ -31,7 +31,7 @@ export function codeOf(call: Promise<unknown>): Promise<number> {
 type Thing = 'Client' | 'Product' | 'Order'
 
 /** Each call goes to the next of all portals. */
-export function partnerAt({ report }: TestCluster, key: string = keys.partner) {
+export function businessAt({ report }: TestCluster, key: string = keys.business) {
   const portals = [...report.adminPortals, ...report.orderPortals]
   const clients = portals.map((portal) => clientOf([portal], key))
   let calls = 0

@@ -20,8 +20,8 @@ let cluster: TestCluster
 beforeAll(async () => {
   const flags = ['--customers', '1', '--products', '3', '--sellers', '2', '--buyers', '1']
   const environment = {
-    PORTAL_KEYS: `${keys.partner},${keys.otherPartner}`,
-    PORTAL_KEY: keys.partner,
+    PORTAL_KEYS: `${keys.business},${keys.otherBusiness}`,
+    PORTAL_KEY: keys.business,
     FEED_KEYS: keys.operator,
     ARGON2_MEMORY_KIB: '1024',
     ...receiverSettings,

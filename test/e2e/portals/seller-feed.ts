@@ -81,7 +81,7 @@ export function sellerFeedRules(cluster: () => TestCluster): void {
     await expect(seller.listChanges({ cursor: 'abc.1' })).rejects.toMatchObject(gone)
     expect((await openEvents(seller.server, seller, 'abc.1')).response.statusCode).toBe(410)
     const { cursor } = await seller.listChanges()
-    // The last two would lead to the clients of partners, and to text where a number belongs.
+    // The last two would lead to the clients of businesses, and to text where a number belongs.
     for (const wrong of ['nonsense', `${cursor}.client.W10`, `${cursor}.item.WyJ4Il0`]) {
       await expect(seller.listChanges({ cursor: wrong })).rejects.toMatchObject({ status: 400 })
     }
