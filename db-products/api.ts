@@ -49,7 +49,7 @@ export { entryCounter } from './ledger/book.ts'
 export { idCounters } from './numbers.ts'
 export { legalDetails } from './ledger/payees.ts'
 export { worthOf } from './ledger/worth.ts'
-export { withClaimSpread } from './orders/money/older/earlier-amounts.ts'
+export { withReturnSpread } from './orders/money/older/earlier-amounts.ts'
 
 export const productsProto = 'db-products/products.proto'
 

@@ -4,13 +4,13 @@ import { createServer } from 'node:net'
 const portsEach = 2_000
 
 /** The first of 2,000 ports that belong to this process alone. */
-export const firstPort = await claimPorts()
+export const firstPort = await reservePorts()
 
 /**
  * Takes the first block whose last port is free, and holds that port until this process ends.
  * VITEST_POOL_ID would not do: Vitest 4.1 sometimes gives one id to two files that run together.
  */
-async function claimPorts(): Promise<number> {
+async function reservePorts(): Promise<number> {
   for (let first = 10_000; first < 32_000; first += portsEach) {
     if (await holdPort(first + portsEach - 1)) return first
   }

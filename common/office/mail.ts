@@ -111,6 +111,6 @@ export type MailCause = {
   readonly lines?: readonly { readonly itemId: string; readonly quantity: number }[]
   readonly by?: string
   readonly text?: string
-  /** The refund that follows a claim's answer or a cancellation, in minor units. */
+  /** The refund that follows a return's answer or a cancellation, in minor units. */
   readonly amount?: number
 }

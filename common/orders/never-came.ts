@@ -8,7 +8,7 @@ export const NEVER_CAME = 'It never came.'
 export const neverCame = ({ reason }: { readonly reason: string }): boolean =>
   reason.startsWith(NEVER_CAME)
 
-type Claim<Item> = {
+type MissingReturn<Item> = {
   readonly state: string
   readonly reason: string
   /** It has got a part, and its units can be claimed again. */
@@ -19,10 +19,10 @@ type Claim<Item> = {
 /** Whether these claims say that nothing of an order has come. Then its shipping was for nothing. */
 export function isAllMissing<Item>(
   lines: readonly (Item & LineUnits)[],
-  claims: readonly Claim<Item>[],
+  returns: readonly MissingReturn<Item>[],
   idOf: (item: Item) => unknown,
 ): boolean {
-  const missing = claims
+  const missing = returns
     .filter((one) => neverCame(one) && one.state !== 'declined')
     .filter((one) => one.state === 'requested' || !one.amount)
     .flatMap((one) => one.lines)

@@ -21,7 +21,7 @@ export type ReturnState = (typeof returnStates)[number]
 
 /**
  * A return in more detail. It is `requested` for programs and partners while it is open, and
- * `declined` once it is withdrawn. db-products/orders/money/claims.ts has the transitions.
+ * `declined` once it is withdrawn. db-products/orders/money/returns.ts has the transitions.
  */
 export const returnStages = [...returnStates, 'accepted', 'appealed', 'withdrawn'] as const
 export type ReturnStage = (typeof returnStages)[number]

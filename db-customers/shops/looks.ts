@@ -84,7 +84,7 @@ export function looksOf(name: string): Looks {
 export const areAlike = (a: Looks, b: Looks): boolean => a.some((look) => b.includes(look))
 
 /** Next to the marketplace's name, these claim to speak for it, whatever else the name says. */
-const claims = `official verified support helpdesk helpcenter helpcentre customerservice
+const officialWords = `official verified support helpdesk helpcenter helpcentre customerservice
   customercare admin staff moderator billing payment refund`
 /** These say nothing of their own. `Town Store` passes for Town, and `Town Bakery` does not. */
 const fillers = `the of by and help team service services customer care security safety trust
@@ -96,14 +96,14 @@ const anyOf = (words: string): string => `(?:${words.split(/\s+/).map(lookOf).jo
 /** Returns a test for the names that pass for the marketplace with this name. */
 export function passingFor(marketplaceName: string): (looks: Looks) => boolean {
   const own = looksOf(marketplaceName)
-  const [claim, filler] = [anyOf(claims), `${anyOf(fillers)}{0,3}`]
-  const endsInClaim = new RegExp(`${claim}${filler}$`)
-  const beginsWithClaim = new RegExp(`^${filler}${claim}`)
+  const [official, filler] = [anyOf(officialWords), `${anyOf(fillers)}{0,3}`]
+  const endsOfficially = new RegExp(`${official}${filler}$`)
+  const beginsOfficially = new RegExp(`^${filler}${official}`)
   const saysNothing = new RegExp(`^${filler}$`)
   function passes(look: string, ownLook: string): boolean {
     for (let at = look.indexOf(ownLook); at >= 0; at = look.indexOf(ownLook, at + 1)) {
       const [before, after] = [look.slice(0, at), look.slice(at + ownLook.length)]
-      if (endsInClaim.test(before) || beginsWithClaim.test(after)) return true
+      if (endsOfficially.test(before) || beginsOfficially.test(after)) return true
       if (saysNothing.test(before) && saysNothing.test(after)) return true
     }
     return false

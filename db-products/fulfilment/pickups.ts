@@ -141,7 +141,7 @@ type Ended = {
 /**
  * Ends the units of a pickup for which nobody came. They are cancelled and for sale again, unless
  * they are perishable. Perishable units that were paid count as delivered: the seller keeps their
- * money, their receipt stands, and the buyer can claim and appeal as for any others.
+ * money, their receipt stands, and the buyer can request a return and appeal as for any others.
  *
  * So if a mug of 10.00 and a cake of 25.00 were paid and not collected, the buyer gets 10.00 back.
  */

@@ -10,7 +10,7 @@ import {
   text,
 } from '../../platform/postgres/tables/tables.ts'
 import type { Units } from '../items/tables.ts'
-import type { Held } from '../orders/money/claims.ts'
+import type { Held } from '../orders/money/returns.ts'
 import type { LineAmount } from '../orders/tables.ts'
 import type { StoredAccount } from '../sellers/tables.ts'
 

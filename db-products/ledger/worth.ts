@@ -48,7 +48,7 @@ function worthOfPayment(order: Order, { commissions, released, held }: Books): S
 type LineBooks = {
   /** Of the whole line. Each refund takes its share of that, not of a unit's price. */
   readonly commission: number
-  /** The units whose holding time has ended, and that no claim holds. */
+  /** The units whose holding time has ended, and that no return holds. */
   readonly released: number
   /** Without units: what refunds have been granted, and what the buyer has got. */
   readonly amounts: { readonly granted: number; readonly refunded: number }

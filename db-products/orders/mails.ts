@@ -13,7 +13,7 @@ import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { isUnpaid } from './at-pickup.ts'
 import type { Return, SellerOrderRow } from './tables.ts'
 import { leftOf } from './money/amounts.ts'
-import { postageOfClaim, stageOf } from './money/claims.ts'
+import { postageOfReturn, stageOf } from './money/returns.ts'
 
 type Cause = Omit<MailCause, 'about'>
 
@@ -53,7 +53,7 @@ export async function mailChanges(
     causes.seller.push(cause)
     if (tellsAll && !added.isWithdrawal) causes.buyer.push(cause)
   }
-  const changed = changedClaims(before, after)
+  const changed = changedReturns(before, after)
   if (changed.length > 0 && (await isGroupAt('0.4.0', tables))) {
     for (const { one, number } of changed) {
       const by = one.byOperator && { by: 'operator' }
@@ -74,7 +74,7 @@ function cancelledBetween(
   })
 }
 
-function changedClaims(
+function changedReturns(
   before: SellerOrderRow,
   after: SellerOrderRow,
 ): { readonly one: Return; readonly number: number }[] {
@@ -82,19 +82,19 @@ function changedClaims(
     const was = before.returns[place]
     if (was === undefined) return []
     // The operator can add to a part that has ended a return: an amount, its units, or its postage.
-    const hasPostage = one.byOperator && postageOfClaim(after, one) < postageOfClaim(before, was)
+    const hasPostage = one.byOperator && postageOfReturn(after, one) < postageOfReturn(before, was)
     const isOverruled = was.state === 'refunded' && (was.amount !== one.amount || hasPostage)
     return stageOf(was) !== stageOf(one) || isOverruled ? { one, number: place + 1 } : []
   })
 }
 
 /**
- * The refund between two rows, if it goes with one cancellation or one claim, whose mail can then
+ * The refund between two rows, if it goes with one cancellation or one return, whose mail can then
  * name it. Otherwise 0. A copy may hear of units and of their postage in separate updates.
  */
 function soleRefund(before: SellerOrderRow, after: SellerOrderRow): number {
   const cancellations = Math.min(1, cancelledBetween(before, after).length)
-  const isSole = cancellations + changedClaims(before, after).length === 1
+  const isSole = cancellations + changedReturns(before, after).length === 1
   return isSole && !after.origin && !isUnpaid(after) ? leftOf(before) - leftOf(after) : 0
 }
 

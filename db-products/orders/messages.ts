@@ -37,12 +37,12 @@ import { isOdd } from './money/bank.ts'
 import {
   isOpen,
   mayAppeal,
-  postageOfClaim,
+  postageOfReturn,
   stageOf,
   standingOf,
-  withPostageClaimed,
-  worthOfClaim,
-} from './money/claims.ts'
+  withPostageRequested,
+  worthOfReturn,
+} from './money/returns.ts'
 import { withEarlierSpread } from './money/older/earlier-amounts.ts'
 import { waitOf } from './pickup-wait.ts'
 import type { Return, SellerOrderRow } from './tables.ts'
@@ -114,11 +114,11 @@ export async function viewOf(
   const owing = withOwed(order)
   const decided = { ...view, ...columnsOf(owing, [...laterColumns, 'owed']) }
   if (!(await isGroupAt('0.5.0', tables))) return succeed(decided)
-  // Before 0.6.0, a result does not mark the claim that asks for the postage.
-  const isClaimed = await isGroupAt('0.6.0', tables)
+  // Before 0.6.0, a result does not mark the return that asks for the postage.
+  const showsPostage = await isGroupAt('0.6.0', tables)
   return succeed({
     ...decided,
-    ...(isClaimed && { returns: withPostageClaimed(order).returns }),
+    ...(showsPostage && { returns: withPostageRequested(order).returns }),
     ...columnsOf(owing, ['repayments', 'refunding']),
     ...ifSet('withdrawals', 'later_words', 'pickup_wait'),
   })
@@ -217,7 +217,7 @@ const rebateMessage = (rebate: Rebate | undefined): Rebate | null =>
 function returnMessage(one: Return, order: OrderView): OrderReturn__Output {
   const { state, reason, answer, atMs, instructions = '', appeal = '', verdict = '' } = one
   const hasEnded = !isOpen(one) && ['refunded', 'withdrawn'].includes(standingOf(order, one))
-  const postage = postageOfClaim(order, one)
+  const postage = postageOfReturn(order, one)
   return {
     state,
     stage: stageOf(one),
@@ -230,7 +230,7 @@ function returnMessage(one: Return, order: OrderView): OrderReturn__Output {
     verdict,
     byOperator: one.byOperator ?? false,
     amount: one.amount ?? 0,
-    refundable: hasEnded ? 0 : sumOfAmounts(worthOfClaim(order, one)),
+    refundable: hasEnded ? 0 : sumOfAmounts(worthOfReturn(order, one)),
     ...(postage > 0 && { postage }),
     ...(one.acceptedAtMs && { acceptedAtMs: one.acceptedAtMs }),
     // Partners pass no appeals on to each other.

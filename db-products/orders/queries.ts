@@ -19,7 +19,7 @@ import { jsonList, showOrder } from '../stores/messages.ts'
 import { IS_OPEN, type StoreOrderRow } from '../stores/tables.ts'
 import { isOwn, noOrder, ownOrder } from './access.ts'
 import { orderMessage, orderReply, type OrderView, withOwed } from './messages.ts'
-import { withPostageClaimed } from './money/claims.ts'
+import { withPostageRequested } from './money/returns.ts'
 import { IS_DISPUTED, type SellerOrderRow } from './tables.ts'
 
 export const listed = z.object({
@@ -126,11 +126,11 @@ const dueSql = `
 export type Shown = SellerOrderRow &
   Pick<OrderView, 'parts'> & { readonly group_version?: number | null }
 
-/** A claim shows the postage only once its group would refund that (money/versions.ts). */
+/** A return shows the postage only once its group would refund that (money/versions.ts). */
 export function asDecided(order: Shown): OrderView {
-  // Before 0.6.0, no claim asks for the postage.
-  const isClaimed = (order.group_version ?? 1) >= versionOf['0.6.0']
-  return withOwed(isClaimed ? withPostageClaimed(order) : order)
+  // Before 0.6.0, no return asks for the postage.
+  const showsPostage = (order.group_version ?? 1) >= versionOf['0.6.0']
+  return withOwed(showsPostage ? withPostageRequested(order) : order)
 }
 
 export const shownSql = `

@@ -62,7 +62,7 @@ type Tracking = { readonly carrier: string; readonly trackingNumber: string }
 
 export type Shipment = Tracking & {
   readonly lines: readonly Units[]
-  /** What the seller has corrected, oldest first. A claim may rest on it. */
+  /** What the seller has corrected, oldest first. A return may rest on it. */
   readonly former?: readonly Tracking[]
   /** The store that has handed it over. Null: the seller has sent it. */
   readonly store: { readonly id: number; readonly name: string } | null

@@ -35,7 +35,7 @@ import { handedBack, isUnpaid } from '../orders/at-pickup.ts'
 import { mailChanges, mailRefundByOperator } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { type Debt, noDebt, postageLeft } from '../orders/money/amounts.ts'
-import { answeringClaims } from '../orders/money/claims.ts'
+import { answeringReturns } from '../orders/money/returns.ts'
 import {
   isAllWithdrawn,
   type RefundLabels,
@@ -264,7 +264,7 @@ export async function decideRefund(
 }
 
 /**
- * Counts the shipped units as returned, and the open ones as cancelled. If the buyer has a claim
+ * Counts the shipped units as returned, and the open ones as cancelled. If the buyer has a return
  * open for those shipped units, this refund answers it.
  */
 function withUnitsMoved(
@@ -274,7 +274,7 @@ function withUnitsMoved(
   // Only its owner answers the returns of a copy.
   const answered = order.origin
     ? { order, amounts: [] }
-    : answeringClaims(order, shipped, { by, postage })
+    : answeringReturns(order, shipped, { by, postage })
   const returned = counting(answered.order, 'returned', shipped)
   const lines = plus(shipped, open)
   const wanted = { lines, postage, amount, amounts: [...amounts, ...answered.amounts] }

@@ -1,4 +1,4 @@
-/** The commands with which a buyer makes a claim, and the seller or the operator answers it. */
+/** The commands with which a buyer requests a return, and the seller or the operator answers it. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { AMOUNT_MAX } from '../../common/money.ts'
@@ -28,7 +28,7 @@ import {
 import { handedBack } from '../orders/at-pickup.ts'
 import { mailChanges } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
-import { type Claim, stageOf, unclaimed } from '../orders/money/claims.ts'
+import { type FoundReturn, stageOf, unrequested } from '../orders/money/returns.ts'
 import { rulesOf } from '../orders/money/versions.ts'
 import type { Return, SellerOrderRow } from '../orders/tables.ts'
 import { moneyProblem } from './decide.ts'
@@ -122,7 +122,7 @@ async function requestReturn(
   if (await isSellerGone(order, tables)) return no(sellerIsGone)
   const units = (await rulesOf(tables)).returnable(order)
   if (order.shipments.length === 0) return no(`Nothing of order ${order.id} has been shipped.`)
-  if (units.length === 0 && unclaimed(order).length > 0) {
+  if (units.length === 0 && unrequested(order).length > 0) {
     const isDeclined = order.returns.some((one) => one.byOperator && stageOf(one) === 'declined')
     const verb = isDeclined ? 'declined' : 'decided'
     return no(`The marketplace's operator has ${verb} the return of these units.`)
@@ -143,19 +143,19 @@ export async function addReturn(
   added: Return,
   tables: TableSession,
 ): Promise<SellerOrderRow> {
-  const updated = await putOrder((await rulesOf(tables)).withNewClaim(order, added), tables)
+  const updated = await putOrder((await rulesOf(tables)).withNewReturn(order, added), tables)
   await mailChanges(order, updated, tables)
   return updated
 }
 
-function claimIn(found: Outcome<SellerOrderRow>, number: number): Outcome<Claim> {
+function returnIn(found: Outcome<SellerOrderRow>, number: number): Outcome<FoundReturn> {
   if (!found.ok) return found
   const { value: order } = found
-  const claim = order.returns[number - 1]
-  if (claim === undefined) {
+  const orderReturn = order.returns[number - 1]
+  if (orderReturn === undefined) {
     return refuse('ORDER_NOT_FOUND', { message: `Order ${order.id} has no return ${number}.` })
   }
-  if (order.origin === null) return succeed({ order, claim, number })
+  if (order.origin === null) return succeed({ order, orderReturn, number })
   return no(
     `Only ${order.origin.partner} can change this return. Our operator can refund its units.`,
   )
@@ -171,11 +171,11 @@ async function answerReturn(
   tables: TableSession,
   atMs: number,
 ): Promise<Outcome<OrderView>> {
-  const found = claimIn(await findDecidersOrder({ orderId, sellerId }, tables), number)
+  const found = returnIn(await findDecidersOrder({ orderId, sellerId }, tables), number)
   if (!found.ok) return found
   const rules = await rulesOf(tables)
   const by = sellerId === undefined ? 'operator' : 'seller'
-  const answered = rules.answerClaim(found.value, { ...fields, by, atMs })
+  const answered = rules.applyAnswer(found.value, { ...fields, by, atMs })
   if (typeof answered === 'string') return no(answered)
   const [{ order: before }, { order, refund }] = [found.value, answered]
   if (refund === undefined) return await putChanged(before, order, tables)
@@ -195,9 +195,9 @@ async function changeReturn(
   { number, stage, words, ...named }: z.output<typeof change>,
   tables: TableSession,
 ): Promise<Outcome<OrderView>> {
-  const found = claimIn(await findOrder(named, tables), number)
+  const found = returnIn(await findOrder(named, tables), number)
   if (!found.ok) return found
-  const changed = (await rulesOf(tables)).changeClaim(found.value, { stage, words })
+  const changed = (await rulesOf(tables)).applyChange(found.value, { stage, words })
   if (typeof changed === 'string') return no(changed)
   return await putChanged(found.value.order, changed, tables)
 }

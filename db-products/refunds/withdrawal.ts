@@ -22,7 +22,7 @@ import {
 } from '../orders/access.ts'
 import { mailAbout } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
-import { returnable } from '../orders/money/claims.ts'
+import { returnable } from '../orders/money/returns.ts'
 import { tooManyRefunds } from '../orders/money/due.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
 import { openOf, withoutExemption, withParts, withRightOfWithdrawal } from '../orders/units.ts'

@@ -14,7 +14,7 @@ import { offeredItem } from './offers.ts'
 import { answerUpdate, answerRequests } from './trade/orders.ts'
 import { answerQuote } from './trade/quote.ts'
 import { answerReceipt } from './trade/receipts.ts'
-import { type Answer, claimedSigner, isSignedBy, type Request, signAnswer } from './signatures.ts'
+import { type Answer, statedSigner, isSignedBy, type Request, signAnswer } from './signatures.ts'
 import { readStatementPage } from './statement.ts'
 
 /** How old a request may be, and so how far the clocks of two marketplaces may be apart. */
@@ -101,16 +101,16 @@ export async function answerPartner(
 async function senderOf(home: Home, request: Request): Promise<Partner> {
   const { self, partners, paused = [], clock } = home
   const refusal = (message: string) => new AppError('UNAUTHENTICATED', { message })
-  const claim = claimedSigner({ request })
-  if (claim === undefined)
+  const signer = statedSigner({ request })
+  if (signer === undefined)
     throw refusal('The request is not signed as docs/operating/consortium.md says')
-  const partner = [...partners, ...paused].find(({ name }) => name === claim.name)
+  const partner = [...partners, ...paused].find(({ name }) => name === signer.name)
   if (partner === undefined || !(await isSignedBy(partner, { request }))) {
-    throw refusal(`The partners of ${self.name} include no ${claim.name} with this key`)
+    throw refusal(`The partners of ${self.name} include no ${signer.name} with this key`)
   }
   if (request.headers['agora-to'] !== self.name)
     throw refusal(`The marketplace at this address is called ${self.name}`)
-  if (Math.abs(clock.nowMs() - claim.atMs) > AGE_MAX_MS) {
+  if (Math.abs(clock.nowMs() - signer.atMs) > AGE_MAX_MS) {
     throw refusal('The request is old, or our clocks are more than five minutes apart')
   }
   return partner

@@ -111,7 +111,7 @@ export async function signAnswer(
  * Who claims to have signed, and when. Undefined unless there is one signature, over exactly our
  * fields. The library alone would also take one over the same fields of the wrong message.
  */
-export function claimedSigner({ request, answer }: Evidence) {
+export function statedSigner({ request, answer }: Evidence) {
   const start = `sig=(${(answer ? ofAnswer : ofRequest).join(' ')})`
   const input = (answer ?? request).headers['signature-input'] ?? ''
   const rest = input.startsWith(start) ? input.slice(start.length) : ''
@@ -126,7 +126,7 @@ export async function isSignedBy(partner: Partner, evidence: Evidence): Promise<
   const { request, answer } = evidence
   const isIntact = ({ headers, body }: Request | Answer) =>
     headers['content-digest'] === digestOf(body)
-  if (claimedSigner(evidence)?.name !== partner.name) return false
+  if (statedSigner(evidence)?.name !== partner.name) return false
   if (!isIntact(request) || (answer && !isIntact(answer))) return false
   try {
     const key = { kty: 'OKP', crv: 'Ed25519', x: partner.publicKey }

@@ -73,7 +73,7 @@ const sources: readonly Source[] = [
   { kinds: ['name'], read: readNames },
   { kinds: ['review'], read: readReviews },
   { kinds: ['report'], read: readReports },
-  { kinds: ['appeal', 'return'], read: ordersWith('claim', claimsOf) },
+  { kinds: ['appeal', 'return'], read: ordersWith('claim', returnsOf) },
   { kinds: ['late'], read: ordersWith('late', lateOf) },
   { kinds: ['refund'], read: ordersWith('refund', debtOf) },
   { kinds: ['dispute'], read: ordersWith('dispute', lostDisputesOf) },
@@ -195,9 +195,9 @@ function ordersWith(
 }
 
 /** The group says that the order has a return for the operator, but not which of its open ones. */
-function claimsOf({ id, returns }: Order__Output): Waiting[] {
+function returnsOf({ id, returns }: Order__Output): Waiting[] {
   const open = returns
-    .map((claim, place) => ({ ...claim, number: place + 1 }))
+    .map((orderReturn, place) => ({ ...orderReturn, number: place + 1 }))
     .filter(({ state }) => state === 'requested')
   const due = open.filter(({ stage, atMs }) => {
     const waitMs = stage === 'accepted' ? patienceMs.wayBack : patienceMs.operator

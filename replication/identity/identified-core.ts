@@ -203,7 +203,7 @@ export class IdentifiedCore<M, Core extends IdentifiableCore<M> = IdentifiableCo
   }
 
   #whyFoundedByMistake(): string | undefined {
-    if (this.#belonging.peers.length > 0 || !this.#strangers.isClaimed) return undefined
+    if (this.#belonging.peers.length > 0 || !this.#strangers.isExpectedByOthers) return undefined
     const { self } = this.#options
     return (
       `The data of member ${self} belongs to another group than the one that expects it. If it has ` +

@@ -11,7 +11,7 @@ type Heard = {
    * Say member 2 loses its disk, is started with only itself listed, and founds a new group. Members
    * 0 and 1 go on writing to it, which shows it the mistake.
    */
-  readonly claimedAtMs: number
+  readonly expectedAtMs: number
 }
 
 const rememberMs = 5_000
@@ -30,8 +30,12 @@ export class Strangers {
   /** `isAddressed`: it has written to this member as to one of its own group. */
   note(from: MemberId, { identity, isWorking }: Stamp, isAddressed: boolean): void {
     const atMs = this.#nowMs()
-    const before = this.#heard.get(from)?.claimedAtMs ?? -Infinity
-    this.#heard.set(from, { identity, atMs, claimedAtMs: isWorking && isAddressed ? atMs : before })
+    const before = this.#heard.get(from)?.expectedAtMs ?? -Infinity
+    this.#heard.set(from, {
+      identity,
+      atMs,
+      expectedAtMs: isWorking && isAddressed ? atMs : before,
+    })
   }
 
   /** Its message was dropped. It may be an empty disk, which needs the identity to be heard. */
@@ -59,10 +63,10 @@ export class Strangers {
   }
 
   /** Whether another group works, and expects one of its members at this address. */
-  get isClaimed(): boolean {
+  get isExpectedByOthers(): boolean {
     if (this.#heard.size === 0) return false
     const sinceMs = this.#nowMs() - rememberMs
-    return [...this.#heard.values()].some(({ claimedAtMs }) => claimedAtMs >= sinceMs)
+    return [...this.#heard.values()].some(({ expectedAtMs }) => expectedAtMs >= sinceMs)
   }
 
   /** Undefined: there are none. A member cannot know which side is the mistake, so it names none. */

@@ -2,7 +2,7 @@
 import { divide, sumOf } from '../../common/ledger/shares.ts'
 import { isAllMissing, NEVER_CAME } from '../../common/orders/never-came.ts'
 import {
-  claimedIn,
+  requestedIn,
   countOf,
   openOf,
   type OrderLine,
@@ -58,19 +58,21 @@ export const reductionOf = ({ price, open, shipped, returned, refundable }: Orde
  * A return tells only the sum of what it has got. This spreads it by price, as the server does
  * unless other amounts had already lowered one of its lines.
  */
-function shareOfLine(order: OrderBody, claim: OrderReturn, line: OrderLine): number {
-  const prices = order.lines.map(({ itemId, price }) => price.amount * countOf(itemId, claim.lines))
-  return divide(claim.amount?.amount ?? 0, prices)[order.lines.indexOf(line)] ?? 0
+function shareOfLine(order: OrderBody, orderReturn: OrderReturn, line: OrderLine): number {
+  const prices = order.lines.map(
+    ({ itemId, price }) => price.amount * countOf(itemId, orderReturn.lines),
+  )
+  return divide(orderReturn.amount?.amount ?? 0, prices)[order.lines.indexOf(line)] ?? 0
 }
 
 /** What open returns have already got for so many shipped units of this line (R9). */
 function paidToReturns(order: OrderBody, line: OrderLine, quantity: number): number {
   let [left, paid] = [quantity, 0]
-  for (const claim of waitingReturns(order)) {
-    const claimed = countOf(line.itemId, claimedIn(order, claim))
-    const taken = Math.min(claimed, left)
-    const got = Math.min(shareOfLine(order, claim, line), reductionOf(line))
-    if (taken > 0) paid += Math.max(0, got - line.price.amount * (claimed - taken))
+  for (const orderReturn of waitingReturns(order)) {
+    const requested = countOf(line.itemId, requestedIn(order, orderReturn))
+    const taken = Math.min(requested, left)
+    const got = Math.min(shareOfLine(order, orderReturn, line), reductionOf(line))
+    if (taken > 0) paid += Math.max(0, got - line.price.amount * (requested - taken))
     left -= taken
   }
   return paid
@@ -115,9 +117,13 @@ export function refundForRequest(order: OrderBody, kind: BuyersRequest, units: O
 function takesPostage(order: OrderBody, kind: BuyersRequest, lines: OrderUnits): boolean {
   if (kind === 'withdraw')
     return unitsBy(order, (line) => line.open + line.shipped - line.returned, lines).length === 0
-  const claim = { state: 'requested', reason: NEVER_CAME, lines }
+  const orderReturn = { state: 'requested', reason: NEVER_CAME, lines }
   return (
     kind === 'missing' &&
-    isAllMissing(order.lines, [...order.returns, claim], ({ itemId }: OrderUnits[number]) => itemId)
+    isAllMissing(
+      order.lines,
+      [...order.returns, orderReturn],
+      ({ itemId }: OrderUnits[number]) => itemId,
+    )
   )
 }

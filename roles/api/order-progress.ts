@@ -61,7 +61,8 @@ export type OrderReturn = OrderBody['returns'][number]
 export { NEVER_CAME, neverCame }
 
 /** What people call it: for units that never came, nothing is returned. */
-export const nameOfReturn = (claim: OrderReturn): string => (neverCame(claim) ? 'claim' : 'return')
+export const nameOfReturn = (orderReturn: OrderReturn): string =>
+  neverCame(orderReturn) ? 'claim' : 'return'
 
 export const stageOf = ({ state, stage }: OrderReturn): ReturnStage => stage ?? state
 
@@ -70,22 +71,23 @@ export const keptOf = (order: OrderBody, taken?: OrderUnits): OrderUnits =>
   unitsBy(order, ({ shipped, returned }) => shipped - returned, taken)
 
 /** Those of a return's units that no refund has. */
-export function claimedIn(order: OrderBody, { lines, answered = [] }: OrderReturn): OrderUnits {
+export function requestedIn(order: OrderBody, { lines, answered = [] }: OrderReturn): OrderUnits {
   return unitsBy(order, ({ itemId, shipped, returned }) =>
     Math.min(countOf(itemId, lines) - countOf(itemId, answered), shipped - returned),
   )
 }
 
 /** The units to name for a return. An appeal for the shipping alone has none left. */
-export function subjectOf(order: OrderBody, claim: OrderReturn): OrderUnits {
-  const claimed = claimedIn(order, claim)
-  return claimed.length > 0 ? claimed : claim.lines
+export function subjectOf(order: OrderBody, orderReturn: OrderReturn): OrderUnits {
+  const requested = requestedIn(order, orderReturn)
+  return requested.length > 0 ? requested : orderReturn.lines
 }
 
 /** It was answered with an amount or without its shipping, and could have got more. */
-export const isPartlyRefunded = (claim: OrderReturn): boolean =>
-  stageOf(claim) === 'refunded' &&
-  (claim.postage !== undefined || (claim.amount !== undefined && claim.refundable.amount > 0))
+export const isPartlyRefunded = (orderReturn: OrderReturn): boolean =>
+  stageOf(orderReturn) === 'refunded' &&
+  (orderReturn.postage !== undefined ||
+    (orderReturn.amount !== undefined && orderReturn.refundable.amount > 0))
 
 /** It has got an amount, or the price of its units. So a further answer is about the rest. */
 export const hasGotPart = ({ amount, postage, answered }: OrderReturn): boolean =>
@@ -114,34 +116,34 @@ export function returnedText({ returns }: Pick<OrderBody, 'returns'>, itemId: st
 }
 
 /** What becomes of the goods of a return that is refunded. Those of an accepted one may be back. */
-export function goodsText(claim: OrderReturn, reader: 'buyer' | 'seller'): string {
-  const isExpected = claim.instructions !== undefined || claim.isWithdrawal
-  if (neverCame(claim)) return goodsWords.nothing[reader]
-  if (claim.amount) return goodsWords[isExpected ? 'nothing' : 'kept'][reader]
+export function goodsText(orderReturn: OrderReturn, reader: 'buyer' | 'seller'): string {
+  const isExpected = orderReturn.instructions !== undefined || orderReturn.isWithdrawal
+  if (neverCame(orderReturn)) return goodsWords.nothing[reader]
+  if (orderReturn.amount) return goodsWords[isExpected ? 'nothing' : 'kept'][reader]
   return goodsWords[isExpected ? 'wanted' : 'unwanted'][reader]
 }
 
 /** What the three have said about a return, in the order in which they have. */
 export function wordsAbout(
-  claim: OrderReturn,
+  orderReturn: OrderReturn,
 ): { by: 'buyer' | 'seller' | 'operator'; text: string }[] {
   const all = [
-    ['buyer', claim.reason],
-    ['seller', claim.instructions],
-    ['seller', claim.answer],
-    ['buyer', claim.appeal],
-    ['operator', claim.verdict],
+    ['buyer', orderReturn.reason],
+    ['seller', orderReturn.instructions],
+    ['seller', orderReturn.answer],
+    ['buyer', orderReturn.appeal],
+    ['operator', orderReturn.verdict],
   ] as const
   return all.flatMap(([by, text]) => (text ? { by, text } : []))
 }
 
 /** `declined by the marketplace` */
-export function stageText(claim: OrderReturn, { owed }: Pick<OrderBody, 'owed'>): string {
+export function stageText(orderReturn: OrderReturn, { owed }: Pick<OrderBody, 'owed'>): string {
   // The order does not say which of its refunds the buyer has yet to get.
-  const reached = stageOf(claim) === 'refunded' && owed ? 'approved' : stageOf(claim)
-  const stage = isPartlyRefunded(claim) ? `partly ${reached}` : reached
+  const reached = stageOf(orderReturn) === 'refunded' && owed ? 'approved' : stageOf(orderReturn)
+  const stage = isPartlyRefunded(orderReturn) ? `partly ${reached}` : reached
   if (stage === 'appealed') return 'with the marketplace'
-  return claim.byOperator ? `${stage} by the marketplace` : stage
+  return orderReturn.byOperator ? `${stage} by the marketplace` : stage
 }
 
 /** Whether a refund of some units of this item could mean shipped ones, or open ones. */

@@ -1,6 +1,6 @@
 /** What a withdrawal means for an order. The pages, the mails and the command lines share it. */
 import { isWithdrawable } from '../../common/orders/withdrawal.ts'
-import { claimedIn, countOf, type OrderReturn } from './order-progress.ts'
+import { requestedIn, countOf, type OrderReturn } from './order-progress.ts'
 import type { OrderBody, OrderUnits } from './orders.ts'
 
 /** Those of `units` that the buyer can withdraw from, while the period lasts. */
@@ -13,14 +13,14 @@ export function withRight({ withdrawal, lines }: OrderBody, units: OrderUnits): 
 }
 
 /** Whether the seller can decline this return, or pay only a part. */
-export const mayRefuse = ({ lines }: OrderBody, claim: OrderReturn): boolean =>
-  !claim.isWithdrawal ||
-  lines.some(({ itemId, exemption }) => exemption && countOf(itemId, claim.lines) > 0)
+export const mayRefuse = ({ lines }: OrderBody, orderReturn: OrderReturn): boolean =>
+  !orderReturn.isWithdrawal ||
+  lines.some(({ itemId, exemption }) => exemption && countOf(itemId, orderReturn.lines) > 0)
 
 /** Whether the refund of this withdrawal leaves the buyer nothing. It then includes the shipping. */
-export function takesAllBack(order: OrderBody, claim: OrderReturn): boolean {
-  const claimed = claimedIn(order, claim)
+export function takesAllBack(order: OrderBody, orderReturn: OrderReturn): boolean {
+  const requested = requestedIn(order, orderReturn)
   const isGone = ({ itemId, open, shipped, returned }: OrderBody['lines'][number]): boolean =>
-    open + shipped - returned === countOf(itemId, claimed)
-  return claim.isWithdrawal === true && order.lines.every(isGone)
+    open + shipped - returned === countOf(itemId, requested)
+  return orderReturn.isWithdrawal === true && order.lines.every(isGone)
 }

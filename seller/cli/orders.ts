@@ -7,7 +7,7 @@ import { formatTable } from '../../platform/terminal/table.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import {
   awaitsSeller,
-  claimedIn,
+  requestedIn,
   shippable,
   toPack,
   waitingReturns,
@@ -139,7 +139,7 @@ function notesAbout(order: OrderBody, { typed }: OrderContext): string[] {
     : []
   const returns = waitingReturns(order).map(
     (one) =>
-      `The buyer wants to return ${unitsText(order, claimedIn(order, one))} (${one.isWithdrawal ? 'a withdrawal' : `"${one.reason}"`}). ` +
+      `The buyer wants to return ${unitsText(order, requestedIn(order, one))} (${one.isWithdrawal ? 'a withdrawal' : `"${one.reason}"`}). ` +
       `${one.stage === 'accepted' ? 'When that is back' : 'To agree'}: ${typed(`orders refund-return ${id} ${one.number}`)}`,
   )
   return [...atStores, ...toBring, ...overdue, ...requested, ...returns].map(

@@ -37,9 +37,9 @@ export function addReturnAnswers(orders: Command, run: WithOrders<Refunder>): vo
             { state, restock, answer, withPostage, amount },
           )
           await changeOrder(context, { id, change }, (after) => {
-            const claim = after.returns[number - 1]
-            const units = unitsText(after, claim?.lines ?? [])
-            const isMissing = claim !== undefined && neverCame(claim)
+            const orderReturn = after.returns[number - 1]
+            const units = unitsText(after, orderReturn?.lines ?? [])
+            const isMissing = orderReturn !== undefined && neverCame(orderReturn)
             const what = `the ${isMissing ? 'claim for' : 'return of'} ${units}`
             if (state === 'declined') return `Declined ${what}.`
             if (state === 'accepted') {
@@ -48,8 +48,8 @@ export function addReturnAnswers(orders: Command, run: WithOrders<Refunder>): vo
             }
             const follows = followsText({ before, after }, context.currencyDecimals)
             if (isMissing) return `Accepted ${what}. ${follows}${appealText(after, number)}`
-            if (amount && claim?.instructions) {
-              return `${goodsText(claim, 'seller')} ${follows}${appealText(after, number)}`
+            if (amount && orderReturn?.instructions) {
+              return `${goodsText(orderReturn, 'seller')} ${follows}${appealText(after, number)}`
             }
             if (amount) return `The buyer keeps ${units}. ${follows}${appealText(after, number)}`
             return `Accepted the return of ${units}, ${restock ? 'to be sold again' : 'without restocking'}. ${follows}`
@@ -79,12 +79,12 @@ export function addReturnAnswers(orders: Command, run: WithOrders<Refunder>): vo
 
 /** Empty if the amount has settled the return. */
 function appealText(order: OrderBody, number: number): string {
-  const claim = order.returns[number - 1]
-  if (claim === undefined) return ''
-  if (stageOf(claim) === 'appealed') {
+  const orderReturn = order.returns[number - 1]
+  if (orderReturn === undefined) return ''
+  if (stageOf(orderReturn) === 'appealed') {
     return " That is only a part, so the appeal stays open for the marketplace's operator."
   }
-  return claim.mayAppeal ? ' That is only a part, so the buyer can appeal.' : ''
+  return orderReturn.mayAppeal ? ' That is only a part, so the buyer can appeal.' : ''
 }
 
 function onlyReturnOf(order: OrderBody): number {

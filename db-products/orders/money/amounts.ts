@@ -107,9 +107,9 @@ export function leftOfLines(order: Paid): LineAmount[] {
 }
 
 /**
- * What shipped units can still get. The amount of a claim never moves to units that have not left.
- * Say one of two mugs of 10.00 is shipped, and its claim has got 4.00. The line has 16.00 left, but
- * the shipped mug only 6.00.
+ * What shipped units can still get. The amount of a return never moves to units that have not left.
+ * Say one of two mugs of 10.00 is shipped, and its return has got 4.00. The line has 16.00 left,
+ * but the shipped mug only 6.00.
  */
 export function leftOfKept(order: Paid): ReturnType<typeof byLine> {
   const [price, left] = [byLine(pricesOf(order, keptOf(order))), byLine(leftOfLines(order))]

@@ -61,7 +61,7 @@ export type Wanted = {
   readonly postage: number
   /** For the whole order. */
   readonly amount: number
-  /** For single lines. Negative: a claim has got so much for these units already. */
+  /** For single lines. Negative: a return has got so much for these units already. */
   readonly amounts: readonly LineAmount[]
 }
 
@@ -263,7 +263,7 @@ export function tooManyRefunds(order: SellerOrderRow): { message: string } | und
 /** Why the amounts of this refund do not fit. Undefined: they do. */
 export function amountProblem(order: SellerOrderRow, wanted: Wanted): string | undefined {
   const [left, named] = [byLine(leftOfLines(order)), byLine(wanted.amounts)]
-  // `named` may include a claim's deduction, which must not hide an amount that does not fit.
+  // `named` may include a return's deduction, which must not hide an amount that does not fit.
   const asked = byLine(wanted.amounts.filter(({ amount }) => amount > 0))
   const line = order.lines.find((one) => asked(one) > 0 && named(one) > left(one))
   if (line) return `That is more than is left of ${line.name}.`

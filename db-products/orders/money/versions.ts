@@ -10,13 +10,13 @@ import type { SellerOrderRow } from '../tables.ts'
 import { type Debt, takenByBank } from './amounts.ts'
 import { type News, withNews } from './bank.ts'
 import {
-  answerClaim,
-  changeClaim,
+  applyAnswer,
+  applyChange,
   heldOf,
   returnable,
-  withNewClaim,
-  withPostageClaimed,
-} from './claims.ts'
+  withNewReturn,
+  withPostageRequested,
+} from './returns.ts'
 import { amountProblem, dueFor, dueMessage, withDue, withRefund, withRepayment } from './due.ts'
 import { withEarlierCharge, withEarlierSpread } from './older/earlier-amounts.ts'
 import { differentIn030, differentIn040 } from './older/rules.ts'
@@ -24,7 +24,7 @@ import { differentIn030, differentIn040 } from './older/rules.ts'
 /** The rules in which releases differ, as they are today. */
 const current = {
   ...{ withRefund, withDue, amountProblem, dueMessage, dueFor },
-  ...{ returnable, withNewClaim, answerClaim, changeClaim },
+  ...{ returnable, withNewReturn, applyAnswer, applyChange },
   heldOf,
   withNews: (order: SellerOrderRow, news: News): ReturnType<typeof withNews> =>
     withNews(withEarlierCharge(order, news), news),
@@ -42,23 +42,23 @@ const of040: Rules = { ...current, ...differentIn040 }
 const of030: Rules = { ...current, ...differentIn030 }
 
 export async function rulesOf(tables: Pick<TableSession, 'get'>): Promise<Rules> {
-  // Before 0.5.0, an amount is granted for a whole order, and any amount ends a claim.
+  // Before 0.5.0, an amount is granted for a whole order, and any amount ends a return.
   if (await isGroupAt('0.5.0', tables)) return current
-  // Before 0.4.0, orders neither decide the refunds of sales, nor hold money for claims.
+  // Before 0.4.0, orders neither decide the refunds of sales, nor hold money for returns.
   return (await isGroupAt('0.4.0', tables)) ? of040 : of030
 }
 
 /**
  * Spreads the amounts of earlier releases, so that the rules never meet an amount without lines. It
- * also marks the claim that asks for the postage, which may be older than that rule.
+ * also marks the return that asks for the postage, which may be older than that rule.
  */
 export async function inCurrentForm(
   order: SellerOrderRow,
   tables: Pick<TableSession, 'get'>,
 ): Promise<SellerOrderRow> {
-  const claimed = withPostageClaimed(order)
-  if (claimed !== order && (await isGroupAt('0.6.0', tables))) {
-    return withEarlierSpread(claimed)
+  const requested = withPostageRequested(order)
+  if (requested !== order && (await isGroupAt('0.6.0', tables))) {
+    return withEarlierSpread(requested)
   }
   const spread = withEarlierSpread(order)
   return spread !== order && (await isGroupAt('0.5.0', tables)) ? spread : order

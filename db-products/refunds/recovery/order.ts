@@ -31,7 +31,7 @@ import {
   reductionsOf,
 } from '../../orders/money/amounts.ts'
 import { withoutGrant } from '../../orders/money/bank.ts'
-import { answeringClaims, withoutAmount } from '../../orders/money/claims.ts'
+import { answeringReturns, withoutAmount } from '../../orders/money/returns.ts'
 import { paying, type Repaid, without, withRebate } from '../../orders/money/due.ts'
 import type { Rules } from '../../orders/money/versions.ts'
 import type {
@@ -90,8 +90,8 @@ export function countedIn(
   const rest = minus(lines, moved)
   if (order.origin) return { order: followingRefunds(counted), moved }
   if (!made && decision?.kind !== 'cancellation') {
-    const { rules, hasDecisions: answersClaims } = knowledge
-    return { order: following(counted, rest, { rules, answersClaims }), moved }
+    const { rules, hasDecisions: answersReturns } = knowledge
+    return { order: following(counted, rest, { rules, answersReturns }), moved }
   }
   const isReturn = decision ? decision.kind === 'return' : repaid.isReturn === true
   return { order: catchingUp(counted, rest, isReturn), moved }
@@ -246,11 +246,11 @@ export function followingRefunds(copy: SellerOrderRow): SellerOrderRow {
 function following(
   order: SellerOrderRow,
   repaid: readonly Units[],
-  { rules, answersClaims }: { readonly rules: Rules; readonly answersClaims: boolean },
+  { rules, answersReturns }: { readonly rules: Rules; readonly answersReturns: boolean },
 ): SellerOrderRow {
   const back = atMost(repaid, keptOf(order))
-  const answered = answersClaims
-    ? answeringClaims(order, back, { by: 'operator', postage: 0 }).order
+  const answered = answersReturns
+    ? answeringReturns(order, back, { by: 'operator', postage: 0 }).order
     : order
   const ended = ending(answered, repaid)
   const hasCancelled = atMost(minus(repaid, back), openOf(order)).length > 0

@@ -21,22 +21,22 @@ const days = (ms: number): string => `${ms / DAY_MS} days`
 
 export async function reminderMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
-  const claim = order.returns[occasion.mail.number - 1]
-  if (claim ? claim.state !== 'requested' : order.state !== 'open') return undefined
-  const lines = claim
-    ? linesFor(claim.lines, order.lines)
+  const orderReturn = order.returns[occasion.mail.number - 1]
+  if (orderReturn ? orderReturn.state !== 'requested' : order.state !== 'open') return undefined
+  const lines = orderReturn
+    ? linesFor(orderReturn.lines, order.lines)
     : order.lines.flatMap((line) => (line.open > 0 ? { ...line, quantity: line.open } : []))
   const waited = `for more than ${days(patienceMs.reminder)}`
   return {
-    subject: `Reminder: ${claim ? 'a return needs your answer' : 'an order is waiting to ship'} (order ${order.id})`,
-    heading: claim ? 'A return needs your answer' : 'An order is waiting to ship',
+    subject: `Reminder: ${orderReturn ? 'a return needs your answer' : 'an order is waiting to ship'} (order ${order.id})`,
+    heading: orderReturn ? 'A return needs your answer' : 'An order is waiting to ship',
     blocks: [
       says(
-        `The buyer has waited ${waited} for ${claim ? 'an answer about ' : ''}these items of order ${order.id}.`,
+        `The buyer has waited ${waited} for ${orderReturn ? 'an answer about ' : ''}these items of order ${order.id}.`,
       ),
       { kind: 'rows', rows: lines.map(unitsRow) },
       says(
-        `${claim ? 'Please answer the return at the desk.' : 'Please deliver or cancel them.'} ` +
+        `${orderReturn ? 'Please answer the return at the desk.' : 'Please deliver or cancel them.'} ` +
           `After ${days(patienceMs.operator)}, the marketplace may decide for you.`,
       ),
     ],

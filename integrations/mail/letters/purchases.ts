@@ -206,7 +206,7 @@ function repaidText(total: string, refund: Refund__Output, purchase: Purchase__O
     : `We have refunded ${total} to ${cardOf(purchase)}.`
 }
 
-/** Agora's own words for the refund of a claim, or of what the buyer has cancelled. */
+/** Agora's own words for the refund of a return, or of what the buyer has cancelled. */
 const usualReason = /^The (\w+ has accepted a return|buyer has cancelled this order)\.$/
 
 export async function refundMail(occasion: Occasion): Promise<Content | undefined> {
@@ -228,7 +228,7 @@ export async function refundMail(occasion: Occasion): Promise<Content | undefine
   const recorded = orders
     .flatMap(({ repayments }) => repayments)
     .findLast(({ outcome, amount }) => outcome === 'recorded' && amount === money.amount)
-  // The mail about the claim or the cancellation has said why, and what becomes of the goods.
+  // The mail about the return or the cancellation has said why, and what becomes of the goods.
   const isExplained = usualReason.test(refund.reason)
   const rows: Row[] = [
     ...linesFor(refund.lines, purchase.lines).map((line) => pricedRow(line, occasion)),

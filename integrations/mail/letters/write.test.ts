@@ -84,8 +84,15 @@ it('a failed refund says why, unless it has been paid since [R6]', async () => {
 it('a partial answer to a return tells the buyer how to appeal [J15]', async () => {
   const words = { reason: '', answer: '', instructions: '', appeal: '', verdict: '' }
   const lines = [{ itemId: '4-0', quantity: 1 }]
-  const claim = { state: 'refunded', stage: '', lines, answered: [], byOperator: false, atMs: 0 }
-  const returns = [{ ...claim, ...words, amount: 1, refundable: 4_489, mayAppeal: true }]
+  const orderReturn = {
+    state: 'refunded',
+    stage: '',
+    lines,
+    answered: [],
+    byOperator: false,
+    atMs: 0,
+  }
+  const returns = [{ ...orderReturn, ...words, amount: 1, refundable: 4_489, mayAppeal: true }]
   const { text } = await letterOf(
     { kind: 'claim', text: 'refunded', amount: 1 },
     { order: { returns } },

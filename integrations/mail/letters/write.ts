@@ -8,7 +8,7 @@ import type { Addressed, Letter } from '../sender/ports.ts'
 import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
 import { cancelRequestMail } from './cancel-requests.ts'
 import { isolated, oneLine, says, type Sources, type Writer } from './content.ts'
-import { claimMail, returnMail } from './claims.ts'
+import { returnStageMail, returnMail } from './returns.ts'
 import { disputeMail, reminderMail, repaymentMail, unrefundedMail } from './decisions.ts'
 import { asHtml, asText, type Page, USUAL_COLOUR } from './layout.ts'
 import { noticeMail } from './notices.ts'
@@ -36,7 +36,7 @@ const writers: Readonly<Record<MailKind, Writer>> = {
   cancelRequest: cancelRequestMail,
   return: returnMail,
   withdrawal: withdrawalMail,
-  claim: claimMail,
+  claim: returnStageMail,
   reminder: reminderMail,
   repayment: repaymentMail,
   unrefunded: unrefundedMail,

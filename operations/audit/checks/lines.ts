@@ -1,7 +1,7 @@
 /** No line repays more than it cost, and what an order calls refunded has reached the buyer: E8. */
 import { divide } from '../../../common/ledger/shares.ts'
 import type { AuditedRefund } from '../../../db-customers/api.ts'
-import { withClaimSpread } from '../../../db-products/api.ts'
+import { withReturnSpread } from '../../../db-products/api.ts'
 import { type Difference, type Differences, sum } from '../difference.ts'
 import {
   hasFailed,
@@ -55,26 +55,26 @@ export function* linesRepayTheirCost(books: PurchaseBooks): Differences {
 }
 
 /**
- * Releases before 0.5.0 capped only the whole order, so a claim's amount and a refund of its units
+ * Releases before 0.5.0 capped only the whole order, so a return's amount and a refund of its units
  * could both be paid. Nothing can correct that, and the order still adds up, so it is only a note.
  */
 export function* overpaidByEarlierReleases(books: PurchaseBooks): Differences {
   for (const order of ordersIn(books)) {
     const refunds = refundsOf(order, books)
-    // A retry adds up the adjustments of the refunds that have failed. If one had +$5 for a claim,
+    // A retry adds up the adjustments of the refunds that have failed. If one had +$5 for a return,
     // and another -$3 because the order's cap lowered it, the retry only says +$2. forUnits() would
     // miss the cap and count $3 too much, so such an order is not checked.
     const isClear = !refunds.some(({ state, decision }) => state === 'failed' && decision?.rebate)
     if (!isClear || !order.rebates?.granted || refunds.every(({ decision }) => decision?.amounts)) {
       continue
     }
-    const claimed = (order.returns ?? []).flatMap(
-      (one) => withClaimSpread(order, one).amounts ?? [],
+    const requested = (order.returns ?? []).flatMap(
+      (one) => withReturnSpread(order, one).amounts ?? [],
     )
     const lines = order.lines.map(withItemId)
     const paid = refunds.flatMap((one) => (one.state === 'failed' ? [] : [forUnits(one, lines)]))
     for (const [place, line] of lines.entries()) {
-      const repaid = amountOn(line, claimed) + sum(paid, (amounts) => amounts[place] ?? 0)
+      const repaid = amountOn(line, requested) + sum(paid, (amounts) => amounts[place] ?? 0)
       if (repaid <= line.price * line.quantity) continue
       const note = overpaid(order, line, repaid, books)
       yield { ...note, sentence: `${note.sentence} An earlier release has allowed that.` }

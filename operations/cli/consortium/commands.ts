@@ -3,7 +3,7 @@ import { AppError, errorTable, isRetryable } from '../../../common/errors.ts'
 import { formatMoney } from '../../../common/money.ts'
 import type { Home } from '../../../integrations/consortium/link.ts'
 import * as operator from '../../../integrations/consortium/operator.ts'
-import { claimedSigner } from '../../../integrations/consortium/signatures.ts'
+import { statedSigner } from '../../../integrations/consortium/signatures.ts'
 import {
   balanceText,
   catalogueText,
@@ -171,7 +171,7 @@ export function evidence(name: string, purchaseId: string, flags: Flags): Promis
     const all = await operator.readEvidence(home, name, purchaseId.replace(`${name}/`, ''))
     const texts = all.messages.map(({ request, answer, isSigned }) => {
       const at = new Date(
-        claimedSigner({ request, ...(answer && { answer }) })?.atMs ?? 0,
+        statedSigner({ request, ...(answer && { answer }) })?.atMs ?? 0,
       ).toISOString()
       return [
         `${at}  ${isSigned ? `signed by ${name}` : unchecked}`,

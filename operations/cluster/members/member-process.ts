@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { formatHostPort, type HostPort, type Member } from '../../../common/host-port.ts'
 import type { MemberId } from '../../../common/member.ts'
 import { ConfigError } from '../../../platform/config-reader.ts'
-import { claimMovedClusters } from '../../../platform/postgres/embedded/cluster-location.ts'
+import { adoptMovedClusters } from '../../../platform/postgres/embedded/cluster-location.ts'
 import {
   removePostgresData,
   stopOrphanIn,
@@ -160,6 +160,6 @@ export async function setReplicaDataAside({ directory }: Cluster, name: string):
   const aside = `${path}.aside-${new Date().toISOString().slice(0, 19).replaceAll(':', '')}`
   await stopOrphanIn(path)
   await rename(path, aside)
-  await claimMovedClusters(aside)
+  await adoptMovedClusters(aside)
   return aside
 }

@@ -154,7 +154,7 @@ export async function outsideClusters(dataDir: string): Promise<string[]> {
  * Notes where the data directory is now, if somebody has moved it. Does the same for the replicas
  * beside it, which were moved, too: otherwise their clusters would count as abandoned.
  */
-export async function claimMovedClusters(dataDir: string): Promise<void> {
+export async function adoptMovedClusters(dataDir: string): Promise<void> {
   const own = await realpath(dataDir).catch(() => resolve(dataDir))
   for (const name of await readdir(dirname(own)).catch(() => [])) {
     const directory = join(dirname(own), name)

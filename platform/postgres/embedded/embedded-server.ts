@@ -12,7 +12,7 @@ import pg from 'pg'
 import {
   abandonedClusters,
   approachTo,
-  claimMovedClusters,
+  adoptMovedClusters,
   type ClusterLocation,
   createDataDirectory,
   findCluster,
@@ -89,7 +89,7 @@ export async function startEmbedded<Lock>(
 
 async function startOrAdopt(options: EmbeddedOptions): Promise<EmbeddedServer> {
   const { dataDir, runtimeName, maxConnections } = options
-  await claimMovedClusters(dataDir)
+  await adoptMovedClusters(dataDir)
   for (const { dataDir: deleted, cluster } of await abandonedClusters()) {
     await removeOutside(deleted, cluster)
   }

@@ -10,7 +10,7 @@ export type OwnGroup = {
   readonly known: readonly HostPort[] | undefined
 }
 
-type Claim = Pick<Told, 'identity' | 'from'> & { readonly seats: readonly HostPort[] }
+type StatedGroup = Pick<Told, 'identity' | 'from'> & { readonly seats: readonly HostPort[] }
 
 /**
  * Whether an answer comes from another group. Once this machine has pinned the identity of its
@@ -19,7 +19,7 @@ type Claim = Pick<Told, 'identity' | 'from'> & { readonly seats: readonly HostPo
  * member, so it is another group, and its identity must not be pinned.
  */
 export function isOfOtherGroup(
-  { identity, from, seats }: Claim,
+  { identity, from, seats }: StatedGroup,
   { pinned, configured, known }: OwnGroup,
 ): boolean {
   if (pinned !== undefined) return identity !== pinned

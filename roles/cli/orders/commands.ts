@@ -105,7 +105,7 @@ export type OrderList = {
   readonly none: string
   readonly sayMore?: (context: OrderContext, orders: readonly OrderBody[]) => void
   /** What `show` says below a return that can be appealed. */
-  readonly appealText?: (context: OrderContext, orderId: number, claim: OrderReturn) => string
+  readonly appealText?: (context: OrderContext, orderId: number, orderReturn: OrderReturn) => string
 }
 
 type ListFlags = Partial<Record<OrderState | 'all' | 'returns', true>> & {

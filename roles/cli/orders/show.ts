@@ -87,7 +87,7 @@ export function deliveryLines(order: OrderBody): string[] {
 export function describeOrder(
   order: OrderBody,
   decimals: number | undefined,
-  appealText: (claim: OrderReturn) => string = () => 'the buyer can appeal',
+  appealText: (orderReturn: OrderReturn) => string = () => 'the buyer can appeal',
 ): string {
   const { contact, shippingMethod, sellerName, refunded, cancellation } = order
   const parcels = parcelsOf(order).map(
@@ -164,11 +164,16 @@ function repaymentText(
   return `${shownTime(at)} ${formatMoney(amount, decimals)} ${what}${words ? `: ${words}` : ''}`
 }
 
-function returnLines(order: OrderBody, claim: OrderReturn, decimals: number | undefined): string[] {
-  const { reason, instructions, answer, appeal, verdict, amount, refundable, postage } = claim
-  const mayGetMore = isPartlyRefunded(claim) || claim.state === 'requested' || claim.mayAppeal
+function returnLines(
+  order: OrderBody,
+  orderReturn: OrderReturn,
+  decimals: number | undefined,
+): string[] {
+  const { reason, instructions, answer, appeal, verdict, amount, refundable, postage } = orderReturn
+  const mayGetMore =
+    isPartlyRefunded(orderReturn) || orderReturn.state === 'requested' || orderReturn.mayAppeal
   const words = Object.entries({
-    reason: claim.isWithdrawal ? 'none is needed, because the buyer has withdrawn' : reason,
+    reason: orderReturn.isWithdrawal ? 'none is needed, because the buyer has withdrawn' : reason,
     instructions,
     answer,
     appeal,
@@ -178,7 +183,7 @@ function returnLines(order: OrderBody, claim: OrderReturn, decimals: number | un
     'shipping not refunded yet': mayGetMore && postage && formatMoney(postage, decimals),
   })
   return [
-    `${claim.number}. ${unitsText(order, claim.lines)}: ${stageText(claim, order)}`,
+    `${orderReturn.number}. ${unitsText(order, orderReturn.lines)}: ${stageText(orderReturn, order)}`,
     ...words.flatMap(([name, text]) => (text ? `${name}: ${text}` : [])),
   ]
 }

@@ -69,7 +69,7 @@ export function evidenceAbout(
     memory,
   )
   const isSure = ({ note, isDone }: Compared) => isDone || (note.number !== '' && !note.isSpoilt)
-  const claimed = new Set(orders.flatMap((order) => (isSure(order) && order.sale) || []))
+  const matched = new Set(orders.flatMap((order) => (isSure(order) && order.sale) || []))
   const counts = (note: OrderNote) => (sale: SoldOrder) =>
     sale.receipt >= since && !isOfOtherDay(note, sale)
   // All rows of a large file may have the same spoilt number, so it is looked up once.
@@ -88,7 +88,7 @@ export function evidenceAbout(
     if (order.isDone) return { kind: 'new' }
     if (note.number === '') return { kind: 'no number' }
     const [exact, relatives] = [memory.withNumberOf(note), relativesOf(note)]
-    const isOpen = (sale: SoldOrder): boolean => !claimed.has(sale) && counts(note)(sale)
+    const isOpen = (sale: SoldOrder): boolean => !matched.has(sale) && counts(note)(sale)
     const own = note.isSpoilt ? [] : exact.filter(counts(note))
     const near = note.isSpoilt
       ? lastOpen(note, () => exact.findLast(isOpen) ?? relatives.findLast(isOpen))
@@ -104,9 +104,9 @@ export function evidenceAbout(
     }
     const alike = sales.filter((sale) => hasGoodsOf(note, sale))
     const same = alike.findLast(
-      (sale) => !claimed.has(sale) && (sale === latest || isOfSameDay(note, sale)),
+      (sale) => !matched.has(sale) && (sale === latest || isOfSameDay(note, sale)),
     )
-    if (same !== undefined) claimed.add(same)
+    if (same !== undefined) matched.add(same)
     const kind = same ? 'same' : alike.length > 0 ? 'repeated' : 'changed'
     return { kind, sale: same ?? alike.at(-1) ?? latest }
   })

@@ -1,4 +1,6 @@
-/** The rules of docs/reference/rules.md by which money belongs to lines, and a claim ends fairly. */
+/**
+ * The rules of docs/reference/rules.md by which money belongs to lines, and a return ends fairly.
+ */
 import { expect, it } from 'vitest'
 import { usd } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'

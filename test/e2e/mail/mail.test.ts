@@ -124,8 +124,8 @@ it('a parcel has a link to its carrier, and its seller hears if it never came [J
     /href="https:\/\/www.ups.com\/[^"]*1Z999AA10123456784/,
   )
   await other.requestReturn(id, { reason: 'It never came.' })
-  const claim = await inOutbox(sam, 'Not received')
-  expect(claim.text).not.toMatch(/return|accept/i)
+  const notReceived = await inOutbox(sam, 'Not received')
+  expect(notReceived.text).not.toMatch(/return|accept/i)
   expect((await inOutbox(email, 'Request received')).text).toContain('Shipping: 5.00 USD')
   await seller.decideReturn({ orderId: id, number: 1 }, { state: 'refunded' })
   expect((await inOutbox(email, 'Refund approved')).text).toContain('You get 49.90 USD back.')

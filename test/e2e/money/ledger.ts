@@ -82,10 +82,10 @@ export function ledgerTests(town: () => Town): void {
     await buyer.requestReturn(id, { lines: [{ itemId, quantity: 1 }], reason: 'It never came.' })
     const held = { ...earned, pending: 1_800, available: 1_800 }
     expect(await figuresOf(seller)).toEqual(held)
-    const claim = { orderId: id, number: 1 }
-    await seller.decideReturn(claim, { state: 'declined' })
+    const orderReturn = { orderId: id, number: 1 }
+    await seller.decideReturn(orderReturn, { state: 'declined' })
     await expectFigures(seller, { ...earned, available: 3_600 })
-    await buyer.changeReturn(claim, { stage: 'appealed' })
+    await buyer.changeReturn(orderReturn, { stage: 'appealed' })
     expect(await figuresOf(seller)).toEqual(held)
   })
 

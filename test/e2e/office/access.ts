@@ -129,13 +129,13 @@ export function accessRules(market: () => OfficeMarket): void {
     'failed logins tell no names, and are limited at all offices together',
     needs(wholeLoopback),
     async () => {
-      let claimed = 0
+      let forged = 0
       const login = async (username: string, password: string, place = 0) => {
-        claimed += 1
+        forged += 1
         const { status, text } = await send({
           method: 'POST',
           url: `${market().offices[place % 2]?.url}/v1/sessions`,
-          headers: { 'Content-Type': 'application/json', 'X-Forwarded-For': `192.0.2.${claimed}` },
+          headers: { 'Content-Type': 'application/json', 'X-Forwarded-For': `192.0.2.${forged}` },
           body: JSON.stringify({ username, password }),
           from: '127.0.0.2',
         })

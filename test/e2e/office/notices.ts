@@ -10,7 +10,7 @@ import { idOf } from '../../../operations/cluster/notices/notice.ts'
 import { Notifier, type Ports } from '../../../operations/cluster/notices/notifier.ts'
 import { type Mailbox, openMailbox } from '../../../integrations/mail/testing/mail-server.ts'
 import { eventually } from '../../../platform/until.ts'
-import { claimed } from '../checkout/claims.ts'
+import { orderWithReturn } from '../checkout/returns.ts'
 import { begin, outcomeOf, rule, voidByHand } from '../checkout/market.ts'
 import { newShopper, ordered } from '../checkout/shopping.ts'
 import { newSeller, uniqueName } from '../people.ts'
@@ -34,7 +34,7 @@ export function noticeRules(market: () => OfficeMarket): void {
     const { first, report, useRules } = market()
     const mailbox = await openMailbox()
     onTestFinished(mailbox.close)
-    const { shop, shopper, id, ask, answer, change } = await claimed(market())
+    const { shop, shopper, id, ask, answer, change } = await orderWithReturn(market())
     await answer({ state: 'declined' })
     await change({ stage: 'appealed', appeal: 'It came so.' })
     // This return is the seller's to answer.

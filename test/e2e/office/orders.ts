@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import type { OrderTrouble } from '../../../common/orders/orders.ts'
 import { goodCard, password, usd } from '../../../operations/demo/people.ts'
-import { claimed } from '../checkout/claims.ts'
+import { orderWithReturn } from '../checkout/returns.ts'
 import { newShop, newShopper, ordered, termsOf, untilRepaid } from '../checkout/shopping.ts'
 import { codeOf } from '../rules/asking.ts'
 import { commandsOf, fileWith, refused } from './commands.ts'
@@ -16,7 +16,7 @@ export function orderDecisionRules(market: () => OfficeMarket): void {
 
   it('an appeal waits for the operator, whose decision counts once [J15, J17, X9]', async () => {
     const { first, second } = market()
-    const { shop, id, repaid, answer, change } = await claimed(market())
+    const { shop, id, repaid, answer, change } = await orderWithReturn(market())
     await answer({ state: 'declined', answer: 'It left whole.' })
     expect(await waiting('claim')).not.toContain(id)
     await change({ stage: 'appealed', appeal: 'It came so.' })
@@ -50,7 +50,7 @@ export function orderDecisionRules(market: () => OfficeMarket): void {
   })
 
   it("the operator's refusal cannot be appealed [J15]", async () => {
-    const { id, repaid, change } = await claimed(market())
+    const { id, repaid, change } = await orderWithReturn(market())
     await market().first.call('PATCH /v1/orders/{id}/returns/{number}', {
       params: { id: id, number: 1 },
       body: { state: 'declined' },
@@ -130,7 +130,7 @@ export function orderCommandRules(market: () => OfficeMarket): void {
   })
 
   it('a return is accepted, withdrawn, declined, appealed and refunded [J15]', async () => {
-    const order = await claimed(market())
+    const order = await orderWithReturn(market())
     const id = String(order.id)
     const as = (role: 'seller' | 'buyer', name: string, ...words: string[]) =>
       said(role, 'orders', name, id, ...words)
@@ -151,7 +151,7 @@ export function orderCommandRules(market: () => OfficeMarket): void {
   })
 
   it('a return that is paid in part says so, and is appealed without its number [J15, R9]', async () => {
-    const order = await claimed(market())
+    const order = await orderWithReturn(market())
     const id = String(order.id)
     await logIn(order)
     const part = ['seller', 'orders', 'refund-return', id, '--amount', '3'] as const

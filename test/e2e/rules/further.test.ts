@@ -4,7 +4,7 @@ import { differences } from '../../../lab/torture/cluster/databases.ts'
 import { emailRules } from '../account/email.ts'
 import { unprovenRules } from '../account/unproven.ts'
 import { browsingRules } from '../browsing.ts'
-import { claimRules } from '../checkout/claims.ts'
+import { returnRules } from '../checkout/returns.ts'
 import { addressRules, deliveryRules } from '../checkout/deliveries.ts'
 import { localTradeRules } from '../checkout/local-trade.ts'
 import { lineRules } from '../checkout/lines.ts'
@@ -65,7 +65,7 @@ describe.concurrent('after a purchase', () => {
   describe('addresses', () => addressRules(here))
   describe('many shipments', () => shipmentRules(here))
   describe('the refunds of an order', () => orderRefundRules(here))
-  describe('claims', () => claimRules(here))
+  describe('claims', () => returnRules(here))
   describe('the money of lines', () => lineRules(here))
   describe('a balance', () => ledgerTests(() => town))
 })

@@ -29,8 +29,8 @@ export function clockTests(open: (options?: object) => Promise<Group>): void {
       await goWrong(group)
       const second = await sell()
       await second.ship()
-      const claim = { orderId: second.own.orderId, buyerId: 4, lines: second.units(1) }
-      await group.apply({ type: 'requestReturn', ...claim, reason: 'Cracked' })
+      const orderReturn = { orderId: second.own.orderId, buyerId: 4, lines: second.units(1) }
+      await group.apply({ type: 'requestReturn', ...orderReturn, reason: 'Cracked' })
       await second.refund(1)
       await group.owe(7, 900)
       await calls.advanceRun({ runId: 'RUN0000001', groups: 1, minimum: 1 })

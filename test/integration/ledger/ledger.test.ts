@@ -4,7 +4,7 @@ import { allOf } from '../../../common/ledger/entries.ts'
 import { wholeReceipt } from '../../../roles/api/order-client.ts'
 import { readReceipt } from '../../../roles/server/receipts.ts'
 import { scratchPostgres } from '../postgres/postgres-fixture.ts'
-import { claimTests } from './claims.ts'
+import { returnTests } from './returns.ts'
 import { clockTests } from './clocks.ts'
 import { debtTests } from './debts.ts'
 import { fileTests } from './files.ts'
@@ -22,7 +22,7 @@ const legal = { name: 'Mugs Ltd', addressLines: ['1 Kiln Lane'], taxId: '', taxP
 describe('payouts', () => payoutTests((options) => openGroup(postgres(), options)))
 describe('bank files', () => fileTests((options) => openGroup(postgres(), options)))
 describe('old pictures', () => oldPictureTests((options) => openGroup(postgres(), options)))
-describe('claims', () => claimTests((options) => openGroup(postgres(), options)))
+describe('claims', () => returnTests((options) => openGroup(postgres(), options)))
 describe('a pickup that waits', () => pickupTests((options) => openGroup(postgres(), options)))
 describe('beside the latest release', () => releaseTests(postgres))
 describe('after a wrong clock', () => clockTests((options) => openGroup(postgres(), options)))

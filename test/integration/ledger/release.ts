@@ -1,6 +1,7 @@
 /**
- * Random claims, refunds and disputes, as they stand in a log of 0.4.0. That release and this program
- * apply each entry. After the upgrade, what has begun under the old rules ends under the new ones.
+ * Random returns, refunds and disputes, as they stand in a log of 0.4.0. That release and this
+ * program apply each entry. After the upgrade, what has begun under the old rules ends under the
+ * new ones.
  */
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -90,11 +91,11 @@ export async function orderIn(group: Group, seed: number) {
     const refundId = `r${`${seed}x${requests++}`.padEnd(22, '_')}`
     return calls.refundSales({ orderId, refundId, lines, from: '', withPostage, restock: false })
   }
-  const claim = () => calls.requestReturn({ ...buyer, lines: units(), reason: 'Cracked.' })
+  const requestReturn = () => calls.requestReturn({ ...buyer, lines: units(), reason: 'Cracked.' })
   const ship = (lines = units()) =>
     calls.shipOrder({ ...own, lines, carrier: '', trackingNumber: '' })
   const steps = [
-    ...[claim, claim, answer, answer, () => claim().then(answer), ship],
+    ...[requestReturn, requestReturn, answer, answer, () => requestReturn().then(answer), ship],
     () => calls.cancelOrder({ ...buyer, lines: units(), reason: '' }),
     () =>
       calls.changeReturn({

@@ -26,7 +26,7 @@ export const oldPeople = {
   operator: 'olga',
   // These four from version 20 on.
   respondent: 'emil',
-  claimant: 'fay',
+  returner: 'fay',
   baker: 'gus',
   traveller: 'hana',
   // These two from version 24 on.

@@ -1,4 +1,7 @@
-/** The ways in which an order, a claim and a refund end: the real commands, and the mails that follow. */
+/**
+ * The ways in which an order, a return and a refund end: the real commands, and the mails that
+ * follow.
+ */
 import { describe, expect, it } from 'vitest'
 import { NEVER_CAME } from '../../../common/orders/never-came.ts'
 import { buyer, run, tables } from '../../../db-products/calls.fixture.ts'
@@ -277,14 +280,14 @@ describe('a claim for an order that never came [J25]', () => {
   ])('shows the shipping that a group of version %i refunds', async (version, postage) => {
     await sell({ version })
     await play(ship())
-    const claimed = await run({
+    const requested = await run({
       type: 'requestReturn',
       orderId: 1,
       buyerId: buyer,
       lines: mugs(2),
       reason: NEVER_CAME,
     })
-    const reply = orderMessage((claimed as { value: OrderView }).value, 'USD')
+    const reply = orderMessage((requested as { value: OrderView }).value, 'USD')
     expect(reply.returns[0]?.postage ?? 0).toBe(postage)
     expect(shown().returns[0]?.postage?.amount ?? 0).toBe(postage)
     expect(await endingOf([pays('seller')])).toMatchObject({ refund: 1_500 + postage })

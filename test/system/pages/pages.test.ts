@@ -7,7 +7,7 @@ import { accountTests } from './account.ts'
 import { useWindows } from './browser.ts'
 import { browsingTests } from './browsing.ts'
 import { browser } from './chromium.ts'
-import { claimTests } from './claims.ts'
+import { returnTests } from './returns.ts'
 import { codeTests } from './codes.ts'
 import { deskTests } from './desk.ts'
 import { deskItemTests } from './desk-items.ts'
@@ -66,7 +66,7 @@ describe('in a browser', needs(browser), () => {
   describe('the office', () => officeTests(visit, () => mailbox))
   describe("the operator's decisions", () => operatedTests(visit))
   describe('money at the desk', () => deskMoneyTests(visit))
-  describe('claims', () => claimTests(visit, () => mailbox))
+  describe('claims', () => returnTests(visit, () => mailbox))
   describe('traders and withdrawals', () => withdrawalTests(visit, () => mailbox))
   describe('refunds by line', () => lineRefundTests(visit))
   describe('many items at the desk', () => deskItemTests(visit))

@@ -99,8 +99,8 @@ describe("Caddy's tries", needs(program('caddy')), () => {
   })
 
   it('lets no client choose what the servers believe', async () => {
-    const claims = { 'X-Forwarded-For': '192.0.2.1', 'X-Forwarded-Proto': 'http', traceparent: '0' }
-    await post(body, claims)
+    const forged = { 'X-Forwarded-For': '192.0.2.1', 'X-Forwarded-Proto': 'http', traceparent: '0' }
+    await post(body, forged)
     const headers = tries[0]?.headers
     expect(headers).toMatchObject({ 'x-forwarded-for': '127.0.0.1', 'x-forwarded-proto': 'https' })
     expect(headers).not.toHaveProperty('traceparent')

@@ -13,14 +13,14 @@ import { commandLineTests } from './older/command-lines.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { latestRelease } from '../../releases.ts'
 import { keepRefunding, placeOrder } from './older/orders.ts'
-import { beginClaim, beginImport, beginShop } from './older/side-by-side.ts'
+import { beginReturn, beginImport, beginShop } from './older/side-by-side.ts'
 import { history } from './release.ts'
 
 const { commit, dataVersion } = latestRelease
 
 async function upgrade({ cluster, restart, expectUpgrade }: Installation): Promise<void> {
   const order = await placeOrder(cluster)
-  const trials = [await beginClaim(cluster), await beginShop(cluster), await beginImport(cluster)]
+  const trials = [await beginReturn(cluster), await beginShop(cluster), await beginImport(cluster)]
   const expectRefundsEndedOnce = await keepRefunding(cluster)
   await expectUpgrade(async () => {
     // Out of turn, as after a crash: a process returns with the new version.

@@ -19,7 +19,7 @@ import { goodCard, usd } from '../../../operations/demo/people.ts'
 import { readLedger } from '../../e2e/payment-ledger.ts'
 import { png } from '../../e2e/people.ts'
 import { arePayoutsLocked } from '../faults/restored-payouts.ts'
-import { storedClaimTests } from './older/stored-claims.ts'
+import { storedReturnTests } from './older/stored-returns.ts'
 import { storedLocalTradeTests } from './older/stored-local-trade.ts'
 import { storedMemberTests } from './older/stored-members.ts'
 import { storedOrderTests } from './older/stored-orders.ts'
@@ -192,7 +192,7 @@ export function storedDataTests(way: 'data' | 'backup', version: number): void {
   })
 
   if (version < 20) return
-  describe('with claims', () => storedClaimTests(() => cluster))
+  describe('with claims', () => storedReturnTests(() => cluster))
   describe('with shops', () => storedShopTests(() => cluster))
   if (version >= 24) describe('with local trade', () => storedLocalTradeTests(() => cluster))
   if (version >= 31) describe('with a trader', () => storedTraderTests(() => cluster))

@@ -220,21 +220,24 @@ export function History({
           <Words text={cancellation.reason} />
         </li>
       )}
-      {returns.map((claim) => (
-        <li key={`return ${claim.number}`} class="stack tight">
-          <strong>{capitalized(`${nameOfReturn(claim)} ${stageText(claim, order)}`)}</strong>
-          <span>{unitsText(order, claim.lines)}</span>
-          {returnMoneyText(claim) && (
+      {returns.map((orderReturn) => (
+        <li key={`return ${orderReturn.number}`} class="stack tight">
+          <strong>
+            {capitalized(`${nameOfReturn(orderReturn)} ${stageText(orderReturn, order)}`)}
+          </strong>
+          <span>{unitsText(order, orderReturn.lines)}</span>
+          {returnMoneyText(orderReturn) && (
             <span>
-              {returnMoneyText(claim)} {claim.mayAppeal && 'The buyer can still appeal.'}
+              {returnMoneyText(orderReturn)}{' '}
+              {orderReturn.mayAppeal && 'The buyer can still appeal.'}
             </span>
           )}
-          {wordsAbout(claim).map(({ by, text }, place) => (
+          {wordsAbout(orderReturn).map(({ by, text }, place) => (
             <span key={place}>
               {speakers[by]}: <Words text={text} />
             </span>
           ))}
-          <small class="muted">Requested {timeText(claim.requestedAt)}</small>
+          <small class="muted">Requested {timeText(orderReturn.requestedAt)}</small>
         </li>
       ))}
       {order.remarks?.map(({ by, text, at }, place) => (

@@ -1,7 +1,7 @@
 /** The fields in which a seller or the operator chooses what a return gets. */
 import { useState } from 'preact/hooks'
 import { capped, leftOf, postageLeftOf } from '../../../roles/api/order-money.ts'
-import { claimedIn, goodsText, type OrderReturn } from '../../../roles/api/order-progress.ts'
+import { requestedIn, goodsText, type OrderReturn } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { takesAllBack } from '../../../roles/api/withdrawal.ts'
 import { Check, Choice, Notice } from '../components.tsx'
@@ -25,38 +25,41 @@ type Options = {
 
 export function useReturnRefund(
   order: OrderBody,
-  claim: OrderReturn,
+  orderReturn: OrderReturn,
   { isFixed = false, isWhole = false, afterPart }: Options,
 ): Fields<ReturnRefund> {
   const [extent, setExtent] = useState('price')
   const [restock, setRestock] = useState(false)
-  const left = claim.refundable.amount
-  const isClaimed = claim.postage !== undefined
-  const [isTicked, setWithPostage] = useState(isClaimed)
-  const isOwed = takesAllBack(order, claim) && postageLeftOf(order) > 0
+  const left = orderReturn.refundable.amount
+  const isRequested = orderReturn.postage !== undefined
+  const [isTicked, setWithPostage] = useState(isRequested)
+  const isOwed = takesAllBack(order, orderReturn) && postageLeftOf(order) > 0
   const withPostage = isTicked || isOwed
   const postage = withPostage ? postageLeftOf(order) : 0
   const typed = useTyped(Math.max(0, Math.min(leftOf(order) - postage, left)))
   const isPrice = extent === 'price'
   const goods = isPrice ? left : typed.amount || undefined
-  const isPart = (!isPrice && (goods ?? 0) < left) || (isClaimed && !withPostage)
-  // The claim as it will be after this answer: only one with an amount leaves the goods.
-  const { amount: _, ...answered } = claim
-  const fate = goodsText(isPrice ? answered : { ...claim, amount: claim.refundable }, 'seller')
+  const isPart = (!isPrice && (goods ?? 0) < left) || (isRequested && !withPostage)
+  // The return as it will be after this answer: only one with an amount leaves the goods.
+  const { amount: _, ...answered } = orderReturn
+  const fate = goodsText(
+    isPrice ? answered : { ...orderReturn, amount: orderReturn.refundable },
+    'seller',
+  )
   const extents = [
-    ['price', claim.amount ? 'The rest' : 'The price'],
+    ['price', orderReturn.amount ? 'The rest' : 'The price'],
     ['amount', 'An amount'],
   ] as const
   const fields = (
     <fieldset class="stack bare" aria-label="What to refund" disabled={isFixed}>
-      {claim.amount && <p>{returnMoneyText(claim)}</p>}
+      {orderReturn.amount && <p>{returnMoneyText(orderReturn)}</p>}
       {!isShared(order) && !isWhole && left > 0 && (
         <Choice label="How much" value={extent} options={extents} onChange={setExtent} />
       )}
       {isPrice ? (
         <>
           <p class="muted">{fate}</p>
-          {claimedIn(order, claim).length > 0 && (
+          {requestedIn(order, orderReturn).length > 0 && (
             <Check label="Restock items" isOn={restock} onChange={setRestock} />
           )}
         </>
@@ -82,7 +85,7 @@ export function useReturnRefund(
   if (goods === undefined) return { chosen: undefined, fields }
   const request = {
     restock: isPrice && restock,
-    ...((withPostage || isClaimed) && { withPostage }),
+    ...((withPostage || isRequested) && { withPostage }),
     ...(!isPrice && { amount: goods }),
   }
   return { chosen: { ...request, total: capped(order, goods + postage) }, fields }

@@ -58,22 +58,22 @@ export const lineMoneyText = (line: OrderLine): string =>
   reductionOf(line) > 0 ? `${moneyText(line.refundable)} left to refund` : ''
 
 /** For the seller and the operator. Empty unless the return has an amount, or lacks its shipping. */
-export function returnMoneyText(claim: OrderReturn): string {
-  const { amount, refundable } = claim
-  if (amount === undefined) return shippingText(claim)
+export function returnMoneyText(orderReturn: OrderReturn): string {
+  const { amount, refundable } = orderReturn
+  if (amount === undefined) return shippingText(orderReturn)
   const got =
     refundable.amount > 0
       ? `${moneyText(amount)} refunded so far, ${moneyText(refundable)} left.`
-      : `${moneyText(amount)} refunded. ${goodsText(claim, 'seller')}`
-  return `${got} ${shippingText(claim)}`.trim()
+      : `${moneyText(amount)} refunded. ${goodsText(orderReturn, 'seller')}`
+  return `${got} ${shippingText(orderReturn)}`.trim()
 }
 
-/** Empty unless a claim asks for the shipping, and has not got it. */
-export function shippingText(claim: OrderReturn): string {
-  if (claim.postage === undefined || stageOf(claim) === 'withdrawn') return ''
-  return claim.state === 'requested'
-    ? `The claim includes ${moneyText(claim.postage)} for shipping.`
-    : `The shipping of ${moneyText(claim.postage)} is not refunded.`
+/** Empty unless a return asks for the shipping, and has not got it. */
+export function shippingText(orderReturn: OrderReturn): string {
+  if (orderReturn.postage === undefined || stageOf(orderReturn) === 'withdrawn') return ''
+  return orderReturn.state === 'requested'
+    ? `The claim includes ${moneyText(orderReturn.postage)} for shipping.`
+    : `The shipping of ${moneyText(orderReturn.postage)} is not refunded.`
 }
 
 type Event = { readonly title: string; readonly text: string; readonly at: string }

@@ -90,12 +90,12 @@ function RefundDialog({ order, onClose }: Props & Closing) {
   )
 }
 
-type ReturnProps = Props & { readonly claim: OrderReturn }
+type ReturnProps = Props & { readonly orderReturn: OrderReturn }
 
 /** The buttons below a return. */
-export function DecideReturn({ order, claim }: ReturnProps) {
-  const isOpen = claim.state === 'requested'
-  const isRest = hasGotPart(claim) || isPartlyRefunded(claim)
+export function DecideReturn({ order, orderReturn }: ReturnProps) {
+  const isOpen = orderReturn.state === 'requested'
+  const isRest = hasGotPart(orderReturn) || isPartlyRefunded(orderReturn)
   if (order.soldBy)
     return isOpen ? (
       <small>Only {order.soldBy} can answer it. You can refund its items.</small>
@@ -105,12 +105,16 @@ export function DecideReturn({ order, claim }: ReturnProps) {
       <Opener
         text={isRest ? 'Refund the rest' : 'Refund the return'}
         look={isOpen ? 'primary' : 'plain'}
-        isOffered={isOpen || claim.refundable.amount > 0 || isPartlyRefunded(claim)}
+        isOffered={isOpen || orderReturn.refundable.amount > 0 || isPartlyRefunded(orderReturn)}
       >
-        {(closing) => <VerdictDialog order={order} claim={claim} state="refunded" {...closing} />}
+        {(closing) => (
+          <VerdictDialog order={order} orderReturn={orderReturn} state="refunded" {...closing} />
+        )}
       </Opener>
       <Opener text={isRest ? 'Decline the rest' : 'Decline the return'} isOffered={isOpen}>
-        {(closing) => <VerdictDialog order={order} claim={claim} state="declined" {...closing} />}
+        {(closing) => (
+          <VerdictDialog order={order} orderReturn={orderReturn} state="declined" {...closing} />
+        )}
       </Opener>
     </div>
   )
@@ -118,24 +122,24 @@ export function DecideReturn({ order, claim }: ReturnProps) {
 
 function VerdictDialog({
   order,
-  claim,
+  orderReturn,
   state,
   onClose,
 }: ReturnProps & Closing & { readonly state: 'refunded' | 'declined' }) {
   const isRefund = state === 'refunded'
-  const { chosen, fields } = useReturnRefund(order, claim, {
+  const { chosen, fields } = useReturnRefund(order, orderReturn, {
     afterPart:
       'A part ends the return, too. The buyer cannot appeal it, or return these items again.',
   })
   const { total: amount = 0, ...refund } = chosen ?? {}
   const total = moneyText({ amount })
-  const kept = claim.amount
-    ? `The buyer keeps the ${moneyText(claim.amount)} already refunded, and gets no more.`
-    : `The seller keeps the ${hasGotPart(claim) ? 'rest' : 'money'}.`
+  const kept = orderReturn.amount
+    ? `The buyer keeps the ${moneyText(orderReturn.amount)} already refunded, and gets no more.`
+    : `The seller keeps the ${hasGotPart(orderReturn) ? 'rest' : 'money'}.`
   const work = async (text: (name: string) => string): Promise<string | undefined> => {
     const verdict = { state, verdict: text('verdict'), ...(isRefund && refund) }
     const decided = await call('PATCH /v1/orders/{id}/returns/{number}', {
-      params: { id: order.id, number: claim.number },
+      params: { id: order.id, number: orderReturn.number },
       body: verdict,
     })
     return isRefund ? followOrder(decided, { total: amount }) : 'The return is declined.'
@@ -150,7 +154,7 @@ function VerdictDialog({
       onClose={onClose}
     >
       <p>
-        {unitsText(order, unitsOf(order, claim))}.{' '}
+        {unitsText(order, unitsOf(order, orderReturn))}.{' '}
         {isRefund ? 'The seller covers the refund.' : kept} The buyer and the seller are told by
         email.
       </p>

@@ -205,21 +205,24 @@ function History({ order }: Props) {
             <Words text={cancellation.reason} />
           </Entry>
         )}
-        {returns.map((claim) => (
-          <TallEntry key={`return ${claim.number}`} title={`Return ${stageText(claim, order)}`}>
+        {returns.map((orderReturn) => (
+          <TallEntry
+            key={`return ${orderReturn.number}`}
+            title={`Return ${stageText(orderReturn, order)}`}
+          >
             <small class="muted">
-              {timeText(claim.requestedAt)} · {unitsText(order, claim.lines)}
+              {timeText(orderReturn.requestedAt)} · {unitsText(order, orderReturn.lines)}
             </small>
-            {claim.isWithdrawal && (
+            {orderReturn.isWithdrawal && (
               <span>The buyer has withdrawn in time, and needs no reason.</span>
             )}
-            {returnMoneyText(claim) && <span>{returnMoneyText(claim)}</span>}
-            {wordsAbout(claim).map(({ by, text }, place) => (
+            {returnMoneyText(orderReturn) && <span>{returnMoneyText(orderReturn)}</span>}
+            {wordsAbout(orderReturn).map(({ by, text }, place) => (
               <span key={place}>
                 {speakers[by]}: <Words text={text} />
               </span>
             ))}
-            <DecideReturn order={order} claim={claim} />
+            <DecideReturn order={order} orderReturn={orderReturn} />
           </TallEntry>
         ))}
         {order.remarks?.map(({ by, text, at }, place) => (

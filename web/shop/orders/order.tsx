@@ -152,7 +152,7 @@ function Entry({
   order,
   onChange,
 }: Props & { readonly entry: Whereabouts; readonly onChange: () => void }) {
-  const { kind, title, units, notes = [], carrier = null, trackingNumber, at, claim } = entry
+  const { kind, title, units, notes = [], carrier = null, trackingNumber, at, orderReturn } = entry
   const { lines } = order
   const Icon = icons[kind]
   const isWhole = lines.every((line) =>
@@ -170,8 +170,10 @@ function Entry({
           </small>
         ))}
         {trackingNumber && <TrackingNumber {...{ order, carrier }} text={trackingNumber} />}
-        {claim && <ReturnMoney claim={claim} />}
-        {claim && <ReturnActions order={order} claim={claim} onChange={onChange} />}
+        {orderReturn && <ReturnMoney orderReturn={orderReturn} />}
+        {orderReturn && (
+          <ReturnActions order={order} orderReturn={orderReturn} onChange={onChange} />
+        )}
       </div>
     </li>
   )

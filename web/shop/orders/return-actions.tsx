@@ -48,38 +48,39 @@ const forWithdrawals: typeof stages = {
   withdrawn: { ...stages.withdrawn, verb: 'Keep the items', outcome: 'You keep the items.' },
 }
 
-const stagesOf = (claim: OrderReturn): typeof stages =>
-  claim.isWithdrawal ? forWithdrawals : neverCame(claim) ? forMissingUnits : stages
+const stagesOf = (orderReturn: OrderReturn): typeof stages =>
+  orderReturn.isWithdrawal ? forWithdrawals : neverCame(orderReturn) ? forMissingUnits : stages
 
 type Props = {
   readonly order: OrderBody
-  readonly claim: OrderReturn
+  readonly orderReturn: OrderReturn
   /** The order has changed, or may have. */
   readonly onChange: () => void
 }
 
-export function ReturnMoney({ claim }: Pick<Props, 'claim'>) {
-  const { amount, refundable, state } = claim
+export function ReturnMoney({ orderReturn }: Pick<Props, 'orderReturn'>) {
+  const { amount, refundable, state } = orderReturn
   const whole =
     amount && refundable.amount && moneyText({ amount: amount.amount + refundable.amount })
   const sentences = [
     amount &&
       `Your refund${state === 'requested' ? ' so far' : ''}: ${moneyText(amount)}${whole ? ` of ${whole}` : ''}.`,
-    shippingText(claim),
-    (state === 'refunded' || (state === 'declined' && amount)) && goodsText(claim, 'buyer'),
+    shippingText(orderReturn),
+    (state === 'refunded' || (state === 'declined' && amount)) && goodsText(orderReturn, 'buyer'),
   ].filter(Boolean)
   return sentences.length > 0 ? <small class="muted">{sentences.join(' ')}</small> : null
 }
 
 export function ReturnActions(props: Props) {
-  const { order, claim } = props
+  const { order, orderReturn } = props
   const [stage, setStage] = useState<keyof typeof stages>()
-  const offered = claim.state === 'requested' ? 'withdrawn' : claim.mayAppeal && 'appealed'
+  const offered =
+    orderReturn.state === 'requested' ? 'withdrawn' : orderReturn.mayAppeal && 'appealed'
   return (
     <>
       {offered && !order.soldBy && (
         <div class="row below">
-          <Button onClick={() => setStage(offered)}>{stagesOf(claim)[offered].verb}</Button>
+          <Button onClick={() => setStage(offered)}>{stagesOf(orderReturn)[offered].verb}</Button>
         </div>
       )}
       {stage && <ChangeDialog {...props} stage={stage} onClose={() => setStage(undefined)} />}
@@ -89,15 +90,15 @@ export function ReturnActions(props: Props) {
 
 type DialogProps = Props & { readonly stage: keyof typeof stages; readonly onClose: () => void }
 
-function ChangeDialog({ order, claim, stage, onChange, onClose }: DialogProps) {
-  const { verb, about, afterPart, outcome } = stagesOf(claim)[stage]
+function ChangeDialog({ order, orderReturn, stage, onChange, onClose }: DialogProps) {
+  const { verb, about, afterPart, outcome } = stagesOf(orderReturn)[stage]
   const key = useRef(newKey())
   const { isBusy, error, run } = useAction((error) => {
     if (!isUndecided(error)) key.current = newKey()
   })
   const submit = (text: (name: string) => string) =>
     run(async () => {
-      const named = { orderId: order.id, number: claim.number }
+      const named = { orderId: order.id, number: orderReturn.number }
       const body = { stage, appeal: text('appeal') }
       await session
         .require(() => buyer.changeReturn(named, body, { idempotencyKey: key.current }))
@@ -109,7 +110,7 @@ function ChangeDialog({ order, claim, stage, onChange, onClose }: DialogProps) {
   return (
     <Dialog title={`${verb}?`} onClose={onClose}>
       <Form onSubmit={submit}>
-        <p>{hasGotPart(claim) || claim.state === 'refunded' ? afterPart : about}</p>
+        <p>{hasGotPart(orderReturn) || orderReturn.state === 'refunded' ? afterPart : about}</p>
         {stage === 'appealed' && (
           <Field
             label="Why you disagree"

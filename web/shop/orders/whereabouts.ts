@@ -3,7 +3,7 @@ import { unitsIn } from '../../../common/money.ts'
 import { WITHDRAWAL_DAYS } from '../../../common/orders/withdrawal.ts'
 import {
   awaitsSeller,
-  claimedIn,
+  requestedIn,
   isDeclinedBySeller,
   isPartlyRefunded,
   isUnpaid,
@@ -34,20 +34,20 @@ export type Whereabouts = {
   readonly carrier?: string | null
   readonly trackingNumber?: string | null
   readonly at?: string
-  readonly claim?: OrderReturn
+  readonly orderReturn?: OrderReturn
 }
 
 export const cancellable = (order: OrderBody): OrderUnits =>
   openOf(order, order.cancellation?.lines)
 
-/** What the operator has declined or paid in part cannot be claimed again (J15). */
+/** What the operator has declined or paid in part cannot be requested again (J15). */
 export function returnable(order: OrderBody): OrderUnits {
   const ruled = order.returns.filter(
     (one) => one.byOperator && (stageOf(one) === 'declined' || isPartlyRefunded(one)),
   )
   return keptOf(
     order,
-    [...waitingReturns(order), ...ruled].flatMap((one) => claimedIn(order, one)),
+    [...waitingReturns(order), ...ruled].flatMap((one) => requestedIn(order, one)),
   )
 }
 
@@ -81,7 +81,7 @@ export function whereaboutsOf(order: OrderBody, refunds: readonly Refund[] = [])
       return { kind: 'return', title: 'We have received your withdrawal', units, at }
     }),
     ...ofCancellations(order, refunds),
-    ...returns.map((claim) => ofReturn(claim, order)),
+    ...returns.map((orderReturn) => ofReturn(orderReturn, order)),
     ...(order.remarks ?? []).map(({ by, text, at }): Whereabouts => {
       return { kind: 'return', title: 'Refund', units: [], notes: quoted(speakers[by], text), at }
     }),
@@ -169,23 +169,30 @@ const returnTitles = (name: string) => ({
   withdrawn: `${name} withdrawn`,
 })
 
-function ofReturn(claim: OrderReturn, order: OrderBody): Whereabouts {
-  if (claim.isWithdrawal && stageOf(claim) === 'requested') {
+function ofReturn(orderReturn: OrderReturn, order: OrderBody): Whereabouts {
+  if (orderReturn.isWithdrawal && stageOf(orderReturn) === 'requested') {
     const title = `Return the items within ${WITHDRAWAL_DAYS} days`
     const notes = ['The seller will say where to. You get your refund when they are back.']
-    return { kind: 'return', title, units: claim.lines, notes, claim }
+    return { kind: 'return', title, units: orderReturn.lines, notes, orderReturn }
   }
-  const title = capitalized(titleOf(claim, order)) + (claim.byOperator ? ' by the marketplace' : '')
-  const notes = wordsAbout(claim).flatMap(({ by, text }) => quoted(speakers[by], text))
-  return { kind: 'return', title, units: claim.lines, notes, claim }
+  const title =
+    capitalized(titleOf(orderReturn, order)) + (orderReturn.byOperator ? ' by the marketplace' : '')
+  const notes = wordsAbout(orderReturn).flatMap(({ by, text }) => quoted(speakers[by], text))
+  return { kind: 'return', title, units: orderReturn.lines, notes, orderReturn }
 }
 
-function titleOf(claim: OrderReturn, { owed, bounced }: OrderBody): string {
-  const [name, stage, isPart] = [nameOfReturn(claim), stageOf(claim), isPartlyRefunded(claim)]
+function titleOf(orderReturn: OrderReturn, { owed, bounced }: OrderBody): string {
+  const [name, stage, isPart] = [
+    nameOfReturn(orderReturn),
+    stageOf(orderReturn),
+    isPartlyRefunded(orderReturn),
+  ]
   // The order does not say which of its refunds the buyer has yet to get.
   if (stage === 'refunded' && (owed || bounced)) return `${isPart ? 'partial ' : ''}refund approved`
   if (isPart) return `${name} partly refunded`
-  if (stage === 'accepted' && neverCame(claim)) return `${name} accepted. Its refund is yet to come`
-  if (stage === 'declined' && hasGotPart(claim)) return `the rest of your ${name} was declined`
+  if (stage === 'accepted' && neverCame(orderReturn))
+    return `${name} accepted. Its refund is yet to come`
+  if (stage === 'declined' && hasGotPart(orderReturn))
+    return `the rest of your ${name} was declined`
   return returnTitles(name)[stage]
 }

@@ -22,20 +22,20 @@ import type { News } from '../bank.ts'
 
 const lacksLines = ({ amount, amounts }: Return): boolean => amount !== undefined && !amounts
 
-/** The amount of a claim is for the lines of that claim. */
-export function withClaimSpread<Claim extends Pick<Return, 'lines' | 'amount' | 'amounts'>>(
+/** The amount of a return is for the lines of that return. */
+export function withReturnSpread<OrderReturn extends Pick<Return, 'lines' | 'amount' | 'amounts'>>(
   order: Pick<Paid, 'lines'>,
-  claim: Claim,
-): Claim {
-  if (claim.amount === undefined || claim.amounts) return claim
-  const prices = pricesOf(order, claim.lines)
+  orderReturn: OrderReturn,
+): OrderReturn {
+  if (orderReturn.amount === undefined || orderReturn.amounts) return orderReturn
+  const prices = pricesOf(order, orderReturn.lines)
   const weights = prices.map(({ amount }) => amount)
-  const shares = prices.length > 0 ? divide(claim.amount, weights) : []
-  return { ...claim, amounts: amountsBy(prices, (_, place) => shares[place] ?? 0) }
+  const shares = prices.length > 0 ? divide(orderReturn.amount, weights) : []
+  return { ...orderReturn, amounts: amountsBy(prices, (_, place) => shares[place] ?? 0) }
 }
 
 /**
- * An amount goes to the lines of the claims that have got one, as far as these lines have money
+ * An amount goes to the lines of the returns that have got one, as far as these lines have money
  * left, and then to all lines. Returns the same object if the order has no such amount.
  */
 export function withEarlierSpread<Order extends Paid>(order: Order): Order {
@@ -45,11 +45,11 @@ export function withEarlierSpread<Order extends Paid>(order: Order): Order {
   const older = order.returns.filter(lacksLines)
   if (unspread <= 0 && older.length === 0) return order
   const left = byLine(leftOfLines(order))
-  const claimed = byLine(...older.map((one) => withClaimSpread(order, one).amounts))
-  const ofClaims = order.lines.map((line) => Math.min(left(line), claimed(line)))
-  const shares = fill(unspread, ofClaims, order.lines.map(left))
+  const requested = byLine(...older.map((one) => withReturnSpread(order, one).amounts))
+  const ofReturns = order.lines.map((line) => Math.min(left(line), requested(line)))
+  const shares = fill(unspread, ofReturns, order.lines.map(left))
   const earlier = amountsBy(order.lines, (_, place) => shares[place] ?? 0)
-  const returns = order.returns.map((one) => withClaimSpread(order, one))
+  const returns = order.returns.map((one) => withReturnSpread(order, one))
   return { ...order, returns, rebates: { ...rebates, earlier } }
 }
 

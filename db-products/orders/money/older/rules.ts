@@ -24,13 +24,13 @@ import {
   type Answer,
   type Answered,
   type Change,
-  type Claim,
-  claimedIn,
+  type FoundReturn,
+  requestedIn,
   stageOf,
-  unclaimed,
-  unitsOfClaim,
-  withClaim,
-} from '../claims.ts'
+  unrequested,
+  unitsOfReturn,
+  withReturn,
+} from '../returns.ts'
 import {
   dueMessage,
   excessPostage,
@@ -53,20 +53,20 @@ export const differentIn040 = {
   // refunds/recovery/ counts every refund as these releases do.
   dueFor: (): undefined => undefined,
   returnable,
-  answerClaim,
-  changeClaim,
+  applyAnswer,
+  applyChange,
   withNews,
   restockableIn: (): readonly Units[] => [],
   coverForFailure: (): number => 0,
   withRecordedPayment: (order: SellerOrderRow): SellerOrderRow => order,
 }
 
-/** Besides, refunds have no kind, and claims neither hold money nor replace each other. */
+/** Besides, refunds have no kind, and returns neither hold money nor replace each other. */
 export const differentIn030 = {
   ...differentIn040,
   withRefund: (order: SellerOrderRow, { kind: _, ...refund }: NewRefund): SellerOrderRow =>
     withRefund(order, refund),
-  withNewClaim: (order: SellerOrderRow, added: Return): SellerOrderRow => ({
+  withNewReturn: (order: SellerOrderRow, added: Return): SellerOrderRow => ({
     ...order,
     returns: [...order.returns, added],
   }),
@@ -134,63 +134,63 @@ function withNews(
   return { ...order, disputes: known ? all.with(all.indexOf(known), dispute) : [...all, dispute] }
 }
 
-// Claims as 0.4.0 decides them, where any amount ends a claim.
+// Buyers' returns as 0.4.0 decides them, where any amount ends a return.
 
 const noUnits = 'Its units are refunded, or in another return.'
 
 function returnable(order: Paid): Units[] {
   const final = order.returns.filter((one) => stageOf(one) === 'declined' && one.byOperator)
-  return minus(unclaimed(order), plus(...final.map(claimedIn)))
+  return minus(unrequested(order), plus(...final.map(requestedIn)))
 }
 
-function answerProblem(claim: Return, { stage: to, by }: Answer): string | undefined {
-  const from = stageOf(claim)
+function answerProblem(orderReturn: Return, { stage: to, by }: Answer): string | undefined {
+  const from = stageOf(orderReturn)
   if (from === 'appealed' && by === 'seller' && to !== 'refunded') {
     return "The buyer has asked the marketplace's operator. You can still refund it."
   }
   const isOverruled = by === 'operator' && from === 'declined' && to === 'refunded'
-  const isOpen = claim.state === 'requested' && from !== to
+  const isOpen = orderReturn.state === 'requested' && from !== to
   return isOpen || isOverruled ? undefined : `This return is already ${from}.`
 }
 
-function answerClaim(found: Claim, answer: Answer): Answered | string {
-  const { order, claim } = found
+function applyAnswer(found: FoundReturn, answer: Answer): Answered | string {
+  const { order, orderReturn } = found
   const { by, stage, words, amount } = answer
-  const problem = answerProblem(claim, answer)
+  const problem = answerProblem(orderReturn, answer)
   if (problem !== undefined) return problem
   if (stage === 'accepted') {
     if (by === 'operator') return 'Only the seller can say where the goods are to go.'
-    const accepted = { ...claim, stage, instructions: words, acceptedAtMs: answer.atMs }
-    return { order: withClaim(found, accepted) }
+    const accepted = { ...orderReturn, stage, instructions: words, acceptedAtMs: answer.atMs }
+    return { order: withReturn(found, accepted) }
   }
-  const { stage: _, ...open } = claim
+  const { stage: _, ...open } = orderReturn
   const said =
     by === 'operator'
       ? { verdict: words, byOperator: true as const }
-      : { answer: words || claim.answer }
+      : { answer: words || orderReturn.answer }
   const ended: Return = { ...open, ...said, state: stage }
-  if (stage === 'declined') return { order: withClaim(found, ended) }
-  const lines = amount > 0 ? [] : unitsOfClaim(order, claim)
+  if (stage === 'declined') return { order: withReturn(found, ended) }
+  const lines = amount > 0 ? [] : unitsOfReturn(order, orderReturn)
   const postage = answer.withPostage ? postageLeft(order) : 0
-  if (claim.state === 'declined' && lines.length + postage + amount === 0) return noUnits
-  const decided = withClaim(found, { ...ended, ...(amount > 0 && { amount }) })
+  if (orderReturn.state === 'declined' && lines.length + postage + amount === 0) return noUnits
+  const decided = withReturn(found, { ...ended, ...(amount > 0 && { amount }) })
   return {
     order: counting(decided, 'returned', lines),
     refund: { lines, postage, amount, amounts: [] },
   }
 }
 
-function changeClaim(found: Claim, { stage, words }: Change): SellerOrderRow | string {
-  const { order, claim } = found
-  const from = stageOf(claim)
-  if (claim.byOperator) return "The marketplace's operator has decided this return."
+function applyChange(found: FoundReturn, { stage, words }: Change): SellerOrderRow | string {
+  const { order, orderReturn } = found
+  const from = stageOf(orderReturn)
+  if (orderReturn.byOperator) return "The marketplace's operator has decided this return."
   if (stage === 'withdrawn') {
-    if (claim.state !== 'requested') return `This return is already ${from}.`
-    return withClaim(found, { ...claim, state: 'declined', stage })
+    if (orderReturn.state !== 'requested') return `This return is already ${from}.`
+    return withReturn(found, { ...orderReturn, state: 'declined', stage })
   }
   if (from !== 'declined') return `This return is ${from}, and not declined.`
-  const lines = atMost(claimedIn(claim), returnable(order))
+  const lines = atMost(requestedIn(orderReturn), returnable(order))
   if (lines.length === 0) return noUnits
-  const answered = minus(claim.lines, lines)
-  return withClaim(found, { ...claim, state: 'requested', stage, appeal: words, answered })
+  const answered = minus(orderReturn.lines, lines)
+  return withReturn(found, { ...orderReturn, state: 'requested', stage, appeal: words, answered })
 }

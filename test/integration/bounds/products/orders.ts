@@ -129,10 +129,10 @@ export const troubleStory = story({
       (SELECT jsonb_agg(line || '{"shipped": 500}') FROM jsonb_array_elements(lines) AS line)`)
     await group.prepare('requestReturn', { orderId, buyerId, lines, reason: words })
     const plain = { restock: false, withPostage: false, amount: 0 }
-    const claim = { orderId, number: orderLimits.returns, words, ...plain }
-    await group.prepare('answerReturn', { ...claim, sellerId, stage: 'declined' })
-    await group.check('large', 'changeReturn', { ...claim, buyerId, stage: 'appealed' })
-    await group.check('large', 'answerReturn', { ...claim, stage: 'refunded', restock: true })
+    const orderReturn = { orderId, number: orderLimits.returns, words, ...plain }
+    await group.prepare('answerReturn', { ...orderReturn, sellerId, stage: 'declined' })
+    await group.check('large', 'changeReturn', { ...orderReturn, buyerId, stage: 'appealed' })
+    await group.check('large', 'answerReturn', { ...orderReturn, stage: 'refunded', restock: true })
     await group.alter("UPDATE state.seller_orders SET refunds = refunds #- '{0}' #- '{0}' #- '{0}'")
     const amounts = lines.map(({ itemId }) => ({ itemId, amount: 1 }))
     const all = {

@@ -12,7 +12,7 @@ import { decliningCard, usd } from '../../../../operations/demo/people.ts'
 import { png } from '../../../e2e/people.ts'
 import { until } from '../../../../platform/until.ts'
 import { type OldAnswer, oldPeople, oldTillOrders } from '../old-data.ts'
-import { raiseClaims } from './claims.ts'
+import { requestReturns } from './returns.ts'
 import { tradeLocally } from './local-trade.ts'
 import { deliverAndPayOut } from './orders.ts'
 import { buy, item, type Person, type Scene, signUp } from './people.ts'
@@ -45,7 +45,13 @@ export async function trade(scene: Scene): Promise<Traded> {
   await lookAround({ ann, bob }, items)
   const answers = [...ann.answers, ...bob.answers]
   // The last of these kills the buyer server.
-  for (const part of [describeShops, tradeLocally, sellAsTrader, raiseClaims, deliverAndPayOut]) {
+  for (const part of [
+    describeShops,
+    tradeLocally,
+    sellAsTrader,
+    requestReturns,
+    deliverAndPayOut,
+  ]) {
     answers.push(...(await part(scene)))
   }
   return { answers, ...store }

@@ -36,9 +36,9 @@ export function expectedWorth(order: SellerOrderRow, facts: Facts, nowMs: number
   }
   const releasedOf = (line: OrderLine): number => {
     // Nobody knows from which shipment a returned unit is, so it counts as a released one.
-    const claimed = open.flatMap(({ lines }) => lines)
+    const requested = open.flatMap(({ lines }) => lines)
     const answered = open.flatMap(({ answered = [] }) => answered)
-    const held = countIn(claimed, line.serial) - countIn(answered, line.serial)
+    const held = countIn(requested, line.serial) - countIn(answered, line.serial)
     const kept = Math.max(0, countIn(units, line.serial) - line.returned - held)
     return kept * line.price - commissionOn(line, kept)
   }

@@ -10,7 +10,7 @@ import {
   RosterWatch,
 } from '../../../../integrations/consortium/roster.ts'
 import {
-  claimedSigner,
+  statedSigner,
   identityOf,
   signRequest,
 } from '../../../../integrations/consortium/signatures.ts'
@@ -55,7 +55,7 @@ it('a server that was started without a name signs with the one that is chosen l
   expect(watch.home.partners).toEqual([added])
   const query = { method: 'GET', target: '/', body: '' }
   const request = await signRequest(watch.home.self, query, { to: 'nord', nowMs: 1_000 })
-  expect(claimedSigner({ request })?.name).toBe('sud')
+  expect(statedSigner({ request })?.name).toBe('sud')
   await expect(joining.nameMarketplace(await now(''), 'west', '')).rejects.toThrow('keeps that')
 })
 

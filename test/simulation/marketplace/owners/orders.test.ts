@@ -99,9 +99,9 @@ describe('orders of a partner', () => {
   it.each(['seller refunds', 'operator decides'] as const)(
     'are refunded once if the %s a unit whose return the seller then accepts [J13, J14]',
     async (kind) => {
-      const claimed = [action('seller ships', 0), action('buyer returns', 0, 1, 3_000)]
+      const requested = [action('seller ships', 0), action('buyer returns', 0, 1, 3_000)]
       const answered = [action(kind, 0, 1, 3_000), action('seller accepts', 0, 0, 3_000)]
-      const { orders } = await played(story([2], { actions: [[...claimed, ...answered]] }))
+      const { orders } = await played(story([2], { actions: [[...requested, ...answered]] }))
       expect(orders).toMatchObject([{ lines: [{ refunded: 1 }], returns: [{ state: 'refunded' }] }])
     },
   )

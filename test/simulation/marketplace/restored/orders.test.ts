@@ -192,9 +192,9 @@ it('an appeal that was paid since the backup has nothing left to appeal [R9]', a
   const parts = await tell({ groups: [1], postage, acts })
   parts.goBack(1, (books) => JSON.stringify(ordersIn(books)).includes('appealed'))
   await settle(parts)
-  const [claim] = ordersIn(parts.books())[0]?.returns ?? []
-  expect([claim, differencesIn(parts)]).toMatchObject([{ state: 'refunded' }, []])
-  expect(claim).not.toHaveProperty('amount')
+  const [orderReturn] = ordersIn(parts.books())[0]?.returns ?? []
+  expect([orderReturn, differencesIn(parts)]).toMatchObject([{ state: 'refunded' }, []])
+  expect(orderReturn).not.toHaveProperty('amount')
 })
 
 it('a refund that is due waits for a customers group that is not filled yet [R3]', async () => {

@@ -97,12 +97,12 @@ export async function act(parts: Parts, what: Act): Promise<void> {
   } else if (what === 'hand back') {
     await group.repeatRefunds({ ...about(), sellerId: 1 }, withDeadline())
   } else if (what === 'appeal a part') {
-    const claim = { buyerId: 1, number: 1, words: 'Red' }
+    const orderReturn = { buyerId: 1, number: 1, words: 'Red' }
     await group.requestReturn({ ...about(), buyerId: 1, lines, reason: 'Red' }, withDeadline())
     const part = { sellerId: 1, number: 1, stage: 'refunded', amount: 30 }
     await group.answerReturn({ ...about(), ...part }, withDeadline())
     await parts.recover()
-    await group.changeReturn({ ...about(), ...claim, stage: 'appealed' }, withDeadline())
+    await group.changeReturn({ ...about(), ...orderReturn, stage: 'appealed' }, withDeadline())
   } else if (what === 'pay the appeal') {
     await group.decideReturn({ ...about(), sellerId: 1, number: 1, refund: true }, withDeadline())
   } else if (what === 'another dispute') {

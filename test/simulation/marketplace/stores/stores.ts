@@ -156,11 +156,12 @@ export class Stores {
     const { tables } = products
     for (const { store_id, serial, own, corrected } of tables.all(shelves)) {
       const { floor, pending = [] } = this.all[store_id - 1]?.books ?? {}
-      const claimed = floor?.shelves.get(idOf(serial))?.own ?? 0
+      const sellable = floor?.shelves.get(idOf(serial))?.own ?? 0
       const back = pending.filter(takesBack).flatMap(({ lines }) => lines)
       const unreported = unitsOf(back.filter(({ itemId }) => itemId === idOf(serial)))
-      const isHandedOut = claimed <= own + unreported || corrected < 0 || !this.#isOrderly(store_id)
-      this.#expect(isHandedOut, `T2: a till would sell ${claimed} units, and owns ${own}`)
+      const isHandedOut =
+        sellable <= own + unreported || corrected < 0 || !this.#isOrderly(store_id)
+      this.#expect(isHandedOut, `T2: a till would sell ${sellable} units, and owns ${own}`)
     }
     const isOrderlyRun = this.all.every(({ id }) => this.#isOrderly(id))
     for (const item of tables.all(items)) {

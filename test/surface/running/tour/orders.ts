@@ -29,7 +29,7 @@ export async function orders(scene: Scene, lamp: string): Promise<void> {
   await seller('shipping remove', 'CA')
   await seller('shipping')
   await lifeOfOrder(scene, seller, lamp)
-  await claims(scene, seller, lamp)
+  await returns(scene, seller, lamp)
   await buyer('addresses')
   await buyer('addresses list')
   await buyer('add', lamp)
@@ -45,7 +45,7 @@ export async function ownOrders(scene: Scene, portal: Run): Promise<void> {
   await portal('create-product', 'ink', 'Ink', '--price', '3', '--quantity', 9)
   const { items } = await scene.buyer('search', 'ink')
   await lifeOfOrder(scene, scene.agora, items?.[0].id)
-  await claims(scene, scene.agora, items?.[0].id)
+  await returns(scene, scene.agora, items?.[0].id)
 }
 
 /** Of four units, two are shipped, each side cancels one, and one return of two is refunded. */
@@ -88,7 +88,7 @@ async function lifeOfOrder(scene: Scene, sender: Run, itemId: string): Promise<v
 }
 
 /** A parcel is corrected. One return is withdrawn, one is appealed, and amounts go back. */
-async function claims(scene: Scene, sender: Run, itemId: string): Promise<void> {
+async function returns(scene: Scene, sender: Run, itemId: string): Promise<void> {
   const { shell, agora, buyer, buy } = scene
   await buyer('add', itemId)
   await buyer('deliver', ...address)

@@ -215,19 +215,19 @@ function moneyContract(market: () => Market): void {
 
     const waiting = async (trouble: string) =>
       (await anybody('listOrders', { token, query: `waiting=${trouble}` })).body.items
-    const [claimed, owing] = [await appealedOrder(market()), (await waiting('refund'))[0]?.id]
-    expect(await waiting('claim')).toMatchObject([{ id: claimed }])
+    const [appealed, owing] = [await appealedOrder(market()), (await waiting('refund'))[0]?.id]
+    expect(await waiting('claim')).toMatchObject([{ id: appealed }])
     expect([await waiting('late'), await waiting('dispute')]).toEqual([[], []])
     await expectAll('200', [
-      ['refundOrder', claimed, { amount: 300, remark: 'For the wait.' }],
-      ['decideReturn', claimed, { state: 'refunded', verdict: 'The photo shows it.' }],
+      ['refundOrder', appealed, { amount: 300, remark: 'For the wait.' }],
+      ['decideReturn', appealed, { state: 'refunded', verdict: 'The photo shows it.' }],
       ['repeatRefunds', owing, { isPaidElsewhere: true }],
     ])
-    await expectAll('409 NOT_RETURNABLE', [['decideReturn', claimed, { state: 'declined' }]])
+    await expectAll('409 NOT_RETURNABLE', [['decideReturn', appealed, { state: 'declined' }]])
     await expectAll('409 NOT_REFUNDABLE', [
-      ['refundOrder', claimed, { amount: 1 }],
-      ['repeatRefunds', claimed, {}],
-      ['decideDispute', claimed, { borneBy: 'marketplace' }],
+      ['refundOrder', appealed, { amount: 1 }],
+      ['repeatRefunds', appealed, {}],
+      ['decideDispute', appealed, { borneBy: 'marketplace' }],
     ])
 
     const { totpSecret } = (await call('newTotpSecret')).body

@@ -90,7 +90,7 @@ export function orderContract(market: () => Market): void {
     const erasure = { params: { id: (await buy('listAddresses')).body.items[0].id } }
     const of = (body: object, number = 1) => ({ params: { ...params, number: `${number}` }, body })
     const ofSale = (from: string) => ({ params: { id: saleId }, body: { quantity: 1, from } })
-    const claim = { params, body: { ...one, reason: 'It is cracked.' } }
+    const orderReturn = { params, body: { ...one, reason: 'It is cracked.' } }
     await expectOutcomes([
       [sell, 'markReady', { params }, '409 ILLEGAL_TRANSITION'],
       [sell, 'repeatRefunds', { params }, '409 NOT_REFUNDABLE'],
@@ -102,12 +102,12 @@ export function orderContract(market: () => Market): void {
       [sell, 'correctShipment', of({ carrier: 'UPS', trackingNumber: '1Z' }), '200'],
       [sell, 'refundOrder', { params, body: { amount: usd(300), remark: 'A scratch.' } }, '200'],
       [sell, 'refundOrder', { params, body: { amount: usd(999_999) } }, '409 NOT_REFUNDABLE'],
-      [buy, 'requestReturn', claim, '201'],
+      [buy, 'requestReturn', orderReturn, '201'],
       [sell, 'decideReturn', of({ state: 'accepted', answer: 'To 1 Quay.' }), '200'],
       [buy, 'eraseAddress', erasure, '409 ADDRESS_IN_USE'],
       [buy, 'changeReturn', of({ stage: 'appealed' }), '409 NOT_RETURNABLE'],
       [buy, 'changeReturn', of({ stage: 'withdrawn' }), '200'],
-      [buy, 'requestReturn', claim, '201'],
+      [buy, 'requestReturn', orderReturn, '201'],
       [sell, 'decideReturn', of({ state: 'declined' }, 2), '200'],
       [buy, 'changeReturn', of({ stage: 'appealed', appeal: 'It came so.' }, 2), '200'],
       [

@@ -1,4 +1,4 @@
-/** 0.4.0 has granted amounts for a whole order, and any amount has ended a claim. */
+/** 0.4.0 has granted amounts for a whole order, and any amount has ended a return. */
 import { expect } from 'vitest'
 import type { TestCluster } from '../../../../lab/torture/cluster/temporary-cluster.ts'
 import { audit } from '../../../../operations/audit/audit.ts'

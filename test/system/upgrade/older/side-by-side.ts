@@ -1,4 +1,4 @@
-/** Claims, imports, drafts and shop pages that old and new servers work on in turn. */
+/** Buyers' returns, imports, drafts and shop pages that old and new servers work on in turn. */
 import { expect, onTestFinished } from 'vitest'
 import { createBuyerClient } from '../../../../buyer/api.ts'
 import { goodCard, lamp, usd } from '../../../../operations/demo/people.ts'
@@ -33,9 +33,9 @@ function atEachServer(
   return { newer: at(report.sellers.slice(0, 1)), older: at(report.sellers.slice(1)) }
 }
 
-export async function beginClaim(cluster: TestCluster): Promise<Trial> {
+export async function beginReturn(cluster: TestCluster): Promise<Trial> {
   const { shop, shopper, id, repaid } = await placed(cluster)
-  const claim = { orderId: id, number: 1 }
+  const orderReturn = { orderId: id, number: 1 }
   await shop.client.shipOrder(id)
   await shopper.client.requestReturn(id, { ...shop.units(1), reason: 'It flickers' })
   const expectRepaid = (amount: number): Promise<void> =>
@@ -47,8 +47,8 @@ export async function beginClaim(cluster: TestCluster): Promise<Trial> {
       const servers = cluster.report.buyers.slice(0, 1)
       const buyer = createBuyerClient({ servers, token: shopper.client.token, giveUpAfterMs })
       onTestFinished(() => buyer.close())
-      await older.decideReturn(claim, { state: 'declined' })
-      await buyer.changeReturn(claim, { stage: 'appealed', appeal: 'It came like that.' })
+      await older.decideReturn(orderReturn, { state: 'declined' })
+      await buyer.changeReturn(orderReturn, { stage: 'appealed', appeal: 'It came like that.' })
       // A request that is repeated at a server of the other version takes effect once.
       for (const server of [newer, older]) {
         await server.refundOrder(id, { amount: usd(300) }, { idempotencyKey: 'for-the-scratch' })

@@ -12,7 +12,7 @@ import { checkOut, newUsername, withCart } from './shopping.ts'
 
 const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Boulder', country: 'US' }
 
-export function claimTests(visit: () => Visit, mailbox: () => Mailbox): void {
+export function returnTests(visit: () => Visit, mailbox: () => Mailbox): void {
   /** A mug costs $20. The postage is $5, and $4 for each further unit. */
   async function openDesk() {
     const { cluster, windows } = visit()

@@ -21,7 +21,7 @@ export type Step = Omit<Deed, 'seenAtMs'> & {
 }
 
 export const plainStep: Omit<Step, 'verb'> = {
-  ...{ units: [1], money: 1, amounts: [1], claim: 1, from: undefined, aim: 'as it is' },
+  ...{ units: [1], money: 1, amounts: [1], returnNumber: 1, from: undefined, aim: 'as it is' },
   ...{ restock: false, withPostage: false, afterMs: 100, waits: false },
   ...{ diesAfter: alive, isRepeated: true },
 }
@@ -36,7 +36,7 @@ export const stepAmong = (some: readonly Verb[]): fc.Arbitrary<Step> =>
     units: perLine(0, 0, 1, 1, 1, 2, 3),
     money: oneOf(1, 100, 333, 500, 1_000, 1_500, 2_000, 5_900),
     amounts: perLine(0, 0, 1, 250, 1_500),
-    claim: oneOf(1, 1, 1, 2, 2, 3),
+    returnNumber: oneOf(1, 1, 1, 2, 2, 3),
     from: oneOf(undefined, undefined, 'shipped', 'open'),
     restock: oneOf(false, false, false, true),
     withPostage: oneOf(false, false, false, true),
@@ -54,20 +54,27 @@ export const stepAmong = (some: readonly Verb[]): fc.Arbitrary<Step> =>
 export const sure = (verb: Verb | readonly Verb[], more: Partial<Step> = {}): fc.Arbitrary<Step> =>
   stepAmong([verb].flat()).map((step) => ({
     ...step,
-    ...{ aim: 'within', claim: 1, restock: false, afterMs: 100, isRepeated: true, waits: false },
+    ...{
+      aim: 'within',
+      returnNumber: 1,
+      restock: false,
+      afterMs: 100,
+      isRepeated: true,
+      waits: false,
+    },
     ...more,
   }))
 
-function unitsPossible({ verb, from }: Step, { goods, claims, repayments }: Model) {
-  if (verb === 'buyer claims') return claims.returnable
+function unitsPossible({ verb, from }: Step, { goods, returns, repayments }: Model) {
+  if (verb === 'buyer claims') return returns.returnable
   if (verb === 'seller refunds a mix') return from === 'open' ? goods.open : goods.kept
   if (!verb.endsWith('a sale')) return goods.open
   const sources = { shipped: goods.kept, open: goods.open, any: plus(goods.kept, goods.open) }
   return plus(sources[from ?? 'any'], repayments.owed.units)
 }
 
-function moneyPossible({ verb }: Step, claim: number, model: Model): number {
-  if (verb.endsWith('offers')) return model.claims.worthOf(claim)
+function moneyPossible({ verb }: Step, returnNumber: number, model: Model): number {
+  if (verb.endsWith('offers')) return model.returns.worthOf(returnNumber)
   if (verb === 'operator refunds postage') return model.goods.postage
   return verb === 'bank takes back' ? model.unpaid : model.goods.totalLeft
 }
@@ -84,12 +91,14 @@ export function deedOf(step: Step, model: Model, nowMs: number): Deed {
     const near = { 'a cent less': limit - 1, all: limit, 'a cent more': limit + 1 }
     return Math.max(0, { ...near, 'as it is': wanted, within: Math.min(wanted, limit) }[aim])
   }
-  const claim =
-    aim === 'as it is' ? step.claim : Math.max(1, Math.min(step.claim, model.claims.count))
+  const returnNumber =
+    aim === 'as it is'
+      ? step.returnNumber
+      : Math.max(1, Math.min(step.returnNumber, model.returns.count))
   const [wanted, possible] = [plus(none, step.units), unitsPossible(step, model)]
   const some = sum(least(wanted, possible)) > 0 ? least(wanted, possible) : possible
   const amounts = plus(none, step.amounts).map((one, line) => one && aimed(one, left[line] ?? 0))
-  const limit = moneyPossible(step, claim, model)
+  const limit = moneyPossible(step, returnNumber, model)
   const money = aimed(step.money, limit)
   const units = orOne(aim === 'as it is' ? wanted : aim === 'all' ? possible : some)
   // A sale is one line of an order.
@@ -97,7 +106,7 @@ export function deedOf(step: Step, model: Model, nowMs: number): Deed {
   const isOneLine = verb === 'seller refunds a sale'
   return {
     ...step,
-    claim,
+    returnNumber,
     units: units.map((count, line) => (isOneLine && line !== sold ? 0 : count)),
     amounts: orOne(amounts),
     // The servers that tell an order of a dispute cap its share in the same way.

@@ -11,9 +11,9 @@ import { buy, item, type Person, type Scene, signUp } from './people.ts'
 /** Each order has one shipped unit at 30.00, and 4.00 of postage. */
 type Shop = Scene & { readonly seller: Person; readonly buyer: Person; readonly itemId: string }
 
-export async function raiseClaims(scene: Scene): Promise<OldAnswer[]> {
+export async function requestReturns(scene: Scene): Promise<OldAnswer[]> {
   const seller = await signUp(scene.own, 'seller', oldPeople.respondent)
-  const buyer = await signUp(scene.own, 'buyer', oldPeople.claimant)
+  const buyer = await signUp(scene.own, 'buyer', oldPeople.returner)
   const { id: itemId } = await seller.send<ItemBody>('post', '/v1/items', item('Clock', 3, 3_000))
   await seller.send('put', '/v1/shipping', termsOf(400, 100))
   const shop = { ...scene, seller, buyer, itemId }

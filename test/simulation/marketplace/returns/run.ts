@@ -126,11 +126,13 @@ export async function run(story: Story, bug?: Bug) {
 }
 
 /** These end all that is open, so that whatever the buyer has not got back is the seller's. */
-function lastSteps({ model: { goods, claims, repayments } }: Referee): Step[] {
+function lastSteps({ model: { goods, returns, repayments } }: Referee): Step[] {
   const when = (isNeeded: boolean, verb: Verb, more: Partial<Step> = {}): Step[] =>
     isNeeded ? [{ ...plainStep, verb, ...more }] : []
   return [
-    ...claims.openNumbers.flatMap((claim) => when(true, 'operator declines', { claim })),
+    ...returns.openNumbers.flatMap((returnNumber) =>
+      when(true, 'operator declines', { returnNumber }),
+    ),
     ...when(sum(goods.open) > 0, 'seller ships', { units: goods.open }),
     ...when(repayments.dispute === 'open', 'bank gives back'),
     ...when(repayments.dispute === 'lost', 'operator bears the loss'),

@@ -1,4 +1,4 @@
-/** Planted bugs about refunds and claims: see ../bugs.ts. */
+/** Planted bugs about refunds and returns: see ../bugs.ts. */
 import { refuse, succeed } from '../../../../common/errors.ts'
 import type { ProductsCommand } from '../../../../db-products/calls.ts'
 import { putOrder } from '../../../../db-products/fulfilment/changes.ts'
@@ -35,16 +35,16 @@ const centEndsAppeal: Bug['products'] = replacing(
   async (apply, body, tables, nowMs) => {
     const outcome = await apply(body, tables, nowMs)
     const order = await orderIn(tables)
-    const claim = order.returns[body.number - 1]
-    if (outcome.ok && claim?.stage === 'appealed') {
-      const { stage: _, ...ended } = { ...claim, state: 'refunded' as const }
+    const orderReturn = order.returns[body.number - 1]
+    if (outcome.ok && orderReturn?.stage === 'appealed') {
+      const { stage: _, ...ended } = { ...orderReturn, state: 'refunded' as const }
       await putOrder({ ...order, returns: order.returns.with(body.number - 1, ended) }, tables)
     }
     return outcome
   },
 )
 
-/** The refund of a claim's units sees only the sum of the earlier amounts, and not their lines. */
+/** The refund of a return's units sees only the sum of the earlier amounts, and not their lines. */
 const amountsHaveNoLine: Bug['products'] = replacing(
   'answerReturn',
   async (apply, body, tables, nowMs) => {
@@ -83,9 +83,9 @@ const amountsHaveAllRates: Bug['products'] = replacing(
 )
 
 /** `foundAs`: only this problem counts, so that the bug proves one particular check. */
-type ClaimBug = Bug & { readonly foundAs?: RegExp }
+type ReturnBug = Bug & { readonly foundAs?: RegExp }
 
-export const claimBugs: Readonly<Record<string, ClaimBug>> = {
+export const returnBugs: Readonly<Record<string, ReturnBug>> = {
   'a part that the seller pays ends an appeal': {
     products: centEndsAppeal,
     foundAs: /^J15: .* ends an appeal/,

@@ -17,7 +17,7 @@ export type Doors = Pick<Groups, 'customers' | 'products'>
 export type Door = (deed: Deed, key: string, groups: Doors, deadline: Deadline) => Promise<unknown>
 
 export const send: Door = async (deed, key, groups, deadline) => {
-  const { verb, units, money, claim: number, from, restock, withPostage } = deed
+  const { verb, units, money, returnNumber: number, from, restock, withPostage } = deed
   const { purchaseId, orderId, sellerId, buyerId } = ids
   const { products, customers } = groups
   const contextFor = (step: string) => {

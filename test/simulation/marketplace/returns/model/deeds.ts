@@ -7,7 +7,7 @@ export type Sale = Record<'first' | 'further' | 'commissionPpm', number> & {
   readonly lines: readonly Line[]
 }
 
-export const claimVerbs = [
+export const returnVerbs = [
   ...['buyer withdraws', 'buyer appeals', 'seller accepts', 'seller declines', 'operator declines'],
   ...['seller grants', 'operator grants', 'seller offers', 'operator offers'],
 ] as const
@@ -21,14 +21,14 @@ export const verbs = [
   ...['seller refunds lines', 'operator refunds lines', 'seller refunds a mix'],
   ...['seller retries', 'operator retries', 'operator records'],
   ...['operator charges the seller', 'operator bears the loss'],
-  ...claimVerbs,
+  ...returnVerbs,
   ...bankVerbs,
 ] as const
 
 export type Verb = (typeof verbs)[number]
 
 /**
- * To grant a claim is to take its units back, and to offer is to answer it with an amount. A mix
+ * To grant a return is to take its units back, and to offer is to answer it with an amount. A mix
  * has units, amounts for lines, and an amount for the whole order.
  */
 export type Deed = {
@@ -38,7 +38,7 @@ export type Deed = {
   readonly money: number
   readonly amounts: readonly number[]
   /** The number of a return. */
-  readonly claim: number
+  readonly returnNumber: number
   readonly from: 'shipped' | 'open' | undefined
   readonly restock: boolean
   readonly withPostage: boolean

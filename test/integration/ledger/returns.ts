@@ -1,4 +1,4 @@
-/** What claims, amounts and disputes do to the money of an order, and to the operator's lists. */
+/** What returns, amounts and disputes do to the money of an order, and to the operator's lists. */
 import { expect, it } from 'vitest'
 import { type Group, HOLD_MS } from './group.ts'
 
@@ -18,7 +18,7 @@ async function withOrder(group: Group, sale: Parameters<Group['sell']>[0] = {}) 
     due,
     named: (quantity: number) =>
       order.units(quantity).map(({ itemId }) => ({ itemId: `3-${itemId.serial}`, quantity })),
-    claim: (units: number) =>
+    requestReturn: (units: number) =>
       apply({
         type: 'requestReturn',
         orderId,
@@ -65,12 +65,12 @@ async function withOrder(group: Group, sale: Parameters<Group['sell']>[0] = {}) 
 
 const both = ['seller', 'buyer']
 
-export function claimTests(open: (options?: object) => Promise<Group>): void {
+export function returnTests(open: (options?: object) => Promise<Group>): void {
   it('"it never came" holds that money, however long the seller is silent [J16]', async () => {
     const group = await open()
     const order = await withOrder(group)
     await order.ship()
-    await order.claim(1)
+    await order.requestReturn(1)
     await group.jump(8 * DAY_MS)
     expect(await group.totals()).toMatchObject({ available: 1_800, pending: 2_300 })
     await order.change('withdrawn')
@@ -81,7 +81,7 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     const group = await open()
     const order = await withOrder(group)
     await order.ship(1)
-    await order.claim(1)
+    await order.requestReturn(1)
     await group.jump(2 * DAY_MS)
     expect(await order.mails('reminder')).toEqual([])
     await group.jump(2 * DAY_MS)
@@ -103,7 +103,7 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     const order = await withOrder(group)
     await order.ship()
     await group.pass(HOLD_MS)
-    await order.claim(2)
+    await order.requestReturn(2)
     await order.answer('accepted', { sellerId: 7 })
     await group.jump(20 * DAY_MS)
     expect(await order.waiting()).toEqual(nothing)
@@ -116,7 +116,7 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     await expect(order.answer('declined', { sellerId: 7 })).rejects.toMatchObject(refused)
     await order.answer('declined', {})
     await expect(order.change('appealed')).rejects.toMatchObject(refused)
-    await expect(order.claim(1)).rejects.toMatchObject(refused)
+    await expect(order.requestReturn(1)).rejects.toMatchObject(refused)
     expect(await group.totals()).toMatchObject({ available: 4_100 })
     expect(await order.mails('claim')).toEqual(['buyer', 'buyer', ...both, ...both])
   })
@@ -127,9 +127,9 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     for (const way of ['the seller relents', 'the buyer asks again']) {
       const order = await withOrder(group)
       await order.ship()
-      await order.claim(1)
+      await order.requestReturn(1)
       await order.answer('declined', { sellerId: 7 })
-      if (way === 'the buyer asks again') await order.claim(1)
+      if (way === 'the buyer asks again') await order.requestReturn(1)
       await order.decide({ sellerId: 7, shipped: order.named(1) })
       await expect(order.change('appealed'), way).rejects.toMatchObject(refused)
       await expect(order.answer('refunded', {}), way).rejects.toMatchObject(refused)
@@ -161,7 +161,7 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     await order.payDue()
     expect(await group.totals()).toMatchObject({ goods: 3_700, commission: 370, pending: 0 })
     await expect(order.decide({ amount: 4_201 })).rejects.toMatchObject({ code: 'NOT_REFUNDABLE' })
-    await order.claim(2)
+    await order.requestReturn(2)
     await order.answer('refunded', { withPostage: true })
     await order.payDue()
     expect(await order.receipt()).toMatchObject({
@@ -227,7 +227,7 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     const others = [{ name: 'Lamp', price: 2_000, quantity: 1, details: {} }]
     const order = await withOrder(group, { quantity: 1, others })
     await order.ship()
-    await order.claim(1)
+    await order.requestReturn(1)
     await order.answer('refunded', { sellerId: 7, amount: 1_500 })
     await order.payDue()
     await group.upgrade()
@@ -317,7 +317,7 @@ export function claimTests(open: (options?: object) => Promise<Group>): void {
     const group = await open({ version: 14 })
     const order = await withOrder(group)
     await order.ship()
-    await order.claim(1)
+    await order.requestReturn(1)
     await group.pass(HOLD_MS)
     expect(await group.totals()).toMatchObject({ available: 4_100 })
     await group.upgrade()

@@ -3,7 +3,7 @@
  * no model: it watches the order as its pages show it, and only adds and compares.
  */
 import type { Order__Output as Order } from '../../../../db-products/api.ts'
-import { claimVerbs, type Deed } from './model/deeds.ts'
+import { returnVerbs, type Deed } from './model/deeds.ts'
 import { beyond, fits, least, minus, type PerLine, plus, sum, times } from './model/sums.ts'
 
 type Watched = {
@@ -21,7 +21,7 @@ type Watched = {
 type Seen = Record<'before' | 'after', Order> & {
   readonly deed: Deed
   readonly place: number
-  /** The deed is about this claim. */
+  /** The deed is about this return. */
   readonly isNamed: boolean
 }
 
@@ -36,12 +36,12 @@ const costOf = (order: Order): PerLine =>
     order.lines.map(({ quantity }) => quantity),
   )
 
-/** Of the units that this claim still has. */
-function priceOfClaim(order: Order, place: number): PerLine {
+/** Of the units that this return still has. */
+function priceOfReturn(order: Order, place: number): PerLine {
   const unitsOf = (some: Order['returns'][number]['lines'] = []): PerLine =>
     order.lines.map(({ itemId }) => some.find((one) => one.itemId === itemId)?.quantity ?? 0)
-  const claim = order.returns[place]
-  return times(pricesIn(order), minus(unitsOf(claim?.lines), unitsOf(claim?.answered)))
+  const orderReturn = order.returns[place]
+  return times(pricesIn(order), minus(unitsOf(orderReturn?.lines), unitsOf(orderReturn?.answered)))
 }
 
 function totalLeftIn(order: Order): number {
@@ -54,7 +54,7 @@ const bankHas = ({ disputes }: Order): number => sum(disputes.map(({ amount }) =
 
 export class Fairness {
   readonly reached = new Set<string>()
-  readonly #claims: Watched[] = []
+  readonly #returns: Watched[] = []
   readonly #complain: (problem: string) => void
   /** While this is true, the bank's money does not count against the order's total. */
   #isOverpaidOutside = false
@@ -66,15 +66,18 @@ export class Fairness {
   /** After each deed that has reached the order, also a refused one. */
   saw(deed: Deed, before: Order, after: Order): void {
     const paid = beyond(leftIn(before), leftIn(after))
-    for (const [place, claim] of this.#claims.entries()) {
-      claim.since = plus(claim.since, paid)
-      const isNamed = deed.claim === place + 1 && claimVerbs.some((verb) => verb === deed.verb)
-      if (isNamed) claim.answered = plus(claim.answered, paid)
-      if (!fits(claim.answered, claim.price))
-        this.#complain(`R9: the buyer gets [${claim.answered}] for a claim of [${claim.price}]`)
-      this.#watchSeller({ deed, isNamed, place, before, after }, claim)
+    for (const [place, orderReturn] of this.#returns.entries()) {
+      orderReturn.since = plus(orderReturn.since, paid)
+      const isNamed =
+        deed.returnNumber === place + 1 && returnVerbs.some((verb) => verb === deed.verb)
+      if (isNamed) orderReturn.answered = plus(orderReturn.answered, paid)
+      if (!fits(orderReturn.answered, orderReturn.price))
+        this.#complain(
+          `R9: the buyer gets [${orderReturn.answered}] for a claim of [${orderReturn.price}]`,
+        )
+      this.#watchSeller({ deed, isNamed, place, before, after }, orderReturn)
     }
-    if (after.returns.length > this.#claims.length) this.#opened(after)
+    if (after.returns.length > this.#returns.length) this.#opened(after)
     if (sum(paid) > 0 && bankHas(before) > 0) this.reached.add('the buyer has asked the bank, too')
     this.#watchBank(before, after)
   }
@@ -88,11 +91,11 @@ export class Fairness {
   }
 
   #opened(order: Order): void {
-    const price = priceOfClaim(order, this.#claims.length)
+    const price = priceOfReturn(order, this.#returns.length)
     const none = price.map(() => 0)
-    if (this.#claims.some(({ answered }) => sum(least(answered, price)) > 0))
+    if (this.#returns.some(({ answered }) => sum(least(answered, price)) > 0))
       this.reached.add('the buyer claims a line that has been paid for')
-    this.#claims.push({
+    this.#returns.push({
       since: none,
       answered: none,
       price,
@@ -106,15 +109,15 @@ export class Fairness {
     return least(beyond(price, since), leftIn(order))
   }
 
-  #watchSeller({ deed, isNamed, place, before, after }: Seen, claim: Watched): void {
+  #watchSeller({ deed, isNamed, place, before, after }: Seen, orderReturn: Watched): void {
     const [was, is] = [before.returns[place], after.returns[place]]
     const isSellers = deed.verb.startsWith('seller')
     if (was?.stage !== 'appealed' && is?.stage === 'appealed') {
-      claim.appealed = priceOfClaim(after, place)
-      if (sum(claim.answered) > 0) this.reached.add('the buyer appeals a partial answer')
+      orderReturn.appealed = priceOfReturn(after, place)
+      if (sum(orderReturn.answered) > 0) this.reached.add('the buyer appeals a partial answer')
     }
     if (was?.stage === 'appealed' && isSellers) {
-      const lacking = sum(this.#lacks(after, claim.appealed, claim))
+      const lacking = sum(this.#lacks(after, orderReturn.appealed, orderReturn))
       if (is?.stage !== 'appealed' && lacking > 0)
         this.#complain(`J15: "${deed.verb}" ends an appeal that lacks ${lacking}`)
       if (is?.stage !== 'appealed') this.reached.add('the seller ends an appeal by paying all')
@@ -124,21 +127,21 @@ export class Fairness {
         this.reached.add('an appeal survives a cent')
       if (is?.stage === 'appealed' && lacking === 1) this.reached.add('an appeal lacks only a cent')
     }
-    const isUnpaid = sum(this.#lacks(after, claim.price, claim)) > 0
-    // Other claims may have taken its units, so only a single one is sure to have them.
-    const mayAppeal = claim.isEndedBySeller && isUnpaid && after.returns.length === 1
+    const isUnpaid = sum(this.#lacks(after, orderReturn.price, orderReturn)) > 0
+    // Other returns may have taken its units, so only a single one is sure to have them.
+    const mayAppeal = orderReturn.isEndedBySeller && isUnpaid && after.returns.length === 1
     if (isNamed && deed.verb === 'buyer appeals' && mayAppeal && is?.stage !== 'appealed')
       this.#complain('J15: the buyer cannot appeal an answer of the seller that pays less than all')
     const isOpen = is?.state === 'requested'
-    if (was?.state === 'requested' && !isOpen) claim.isEndedBySeller = isSellers
-    else if (isOpen || is?.byOperator) claim.isEndedBySeller = false
+    if (was?.state === 'requested' && !isOpen) orderReturn.isEndedBySeller = isSellers
+    else if (isOpen || is?.byOperator) orderReturn.isEndedBySeller = false
   }
 
   /** After each command: a run must not pay the seller what an appeal still lacks. */
   checkAvailable(order: Order, available: number): void {
-    for (const [place, claim] of this.#claims.entries()) {
+    for (const [place, orderReturn] of this.#returns.entries()) {
       if (order.returns[place]?.stage !== 'appealed') continue
-      const lacking = sum(this.#lacks(order, claim.appealed, claim))
+      const lacking = sum(this.#lacks(order, orderReturn.appealed, orderReturn))
       if (available > totalLeftIn(order) - lacking)
         this.#complain(`J16: the seller can be paid ${available} while an appeal lacks ${lacking}`)
     }

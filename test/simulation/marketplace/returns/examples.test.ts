@@ -12,7 +12,7 @@ const sale = { lines: [mug, book], first: 0, further: 0, commissionPpm: 100_000 
 /** Unless it says otherwise, it is about the mug. */
 const step = (verb: Verb, more: Partial<Step> = {}): Step => ({ ...plainStep, verb, ...more })
 
-const mugIsClaimed = [step('seller ships', { units: [1, 1] }), step('buyer claims')]
+const mugReturnIsRequested = [step('seller ships', { units: [1, 1] }), step('buyer claims')]
 
 async function play(steps: readonly Step[], more: Partial<Story> = {}) {
   const calm = { mishapRate: 0, paymentsAreDownMs: 0, declines: [], payersDieAfter: [] }
@@ -28,17 +28,20 @@ it('an appeal outlasts a cent from the seller [J15]', async () => {
     'seller offers',
     'operator declines',
   ] as const
-  const { order, received } = await play([...mugIsClaimed, ...answers.map((verb) => step(verb))])
+  const { order, received } = await play([
+    ...mugReturnIsRequested,
+    ...answers.map((verb) => step(verb)),
+  ])
   expect(order.returns).toMatchObject([{ byOperator: true, amount: 1 }])
   expect(received.byLine).toEqual([1, 0])
 })
 
 it('a line that is settled, claimed again and refunded gets only its price [R7]', async () => {
   const { received } = await play([
-    ...mugIsClaimed,
+    ...mugReturnIsRequested,
     step('seller offers', { money: 1_500 }),
     step('buyer claims'),
-    step('seller grants', { claim: 2 }),
+    step('seller grants', { returnNumber: 2 }),
   ])
   expect(received).toMatchObject({ byLine: [2_000, 0], service: 2_000 })
 })
@@ -51,7 +54,7 @@ it('the amount of a claim does not move to a unit that has not left [R9]', async
   ]
   const twoMugs = { sale: { ...sale, lines: [{ ...mug, quantity: 2 }, book] } }
   for (const again of [
-    [step('buyer claims'), step('seller grants', { claim: 2 })],
+    [step('buyer claims'), step('seller grants', { returnNumber: 2 })],
     [step('seller refunds a sale', { from: 'shipped' })],
   ]) {
     const { received } = await play([...settled, ...again], twoMugs)
@@ -61,7 +64,7 @@ it('the amount of a claim does not move to a unit that has not left [R9]', async
 
 it("an amount that does not fit is refused, also beside a claim's units [R7]", async () => {
   const { received } = await play([
-    ...mugIsClaimed,
+    ...mugReturnIsRequested,
     step('seller offers', { money: 500 }),
     step('buyer appeals'),
     step('seller refunds a mix', { amounts: [250] }),
@@ -70,13 +73,13 @@ it("an amount that does not fit is refused, also beside a claim's units [R7]", a
 })
 
 it('an amount for a claim is credited at the rate of its line [M17]', async () => {
-  const { notes } = await play([...mugIsClaimed, step('seller offers', { money: 1_000 })])
+  const { notes } = await play([...mugReturnIsRequested, step('seller offers', { money: 1_000 })])
   expect(notes).toMatchObject([{ taxes: [{ taxPpm: 190_000, total: 1_000, tax: 160 }] }])
 })
 
 it('after a late win, a refund is really paid [R10]', async () => {
   const { received } = await play([
-    ...mugIsClaimed,
+    ...mugReturnIsRequested,
     step('bank takes back', { money: 4_000 }),
     step('operator charges the seller'),
     step('bank gives back', { waits: true }),

@@ -29,7 +29,7 @@ const trick = fc.oneof(
   sure(['seller refunds a sale', 'seller cancels', 'seller ships']),
 )
 
-/** Answers a claim with too little, and then tries whatever might end the appeal. */
+/** Answers a return with too little, and then tries whatever might end the appeal. */
 export const stingySeller: Steps = inTurn(
   sure('seller ships'),
   sure('buyer claims'),
@@ -44,10 +44,10 @@ export const stingySeller: Steps = inTurn(
   ),
 )
 
-/** The number of the latest claim, because steps name no more claims than there are. */
-const latest = { claim: 9 }
+/** The number of the latest return, because steps name no more returns than there are. */
+const latest = { returnNumber: 9 }
 
-const claimsAgain = inTurn(
+const returnsAgain = inTurn(
   sure('buyer claims', { aim: 'all' }),
   fc.oneof(
     sure(['seller offers', 'operator offers', 'seller declines'], latest),
@@ -56,7 +56,7 @@ const claimsAgain = inTurn(
   ),
 )
 
-const revivesAClaim = inTurn(
+const revivesAReturn = inTurn(
   sure('buyer appeals'),
   fc.oneof(sure(['operator grants', 'seller grants']), stepAmong(['operator offers'])),
 )
@@ -71,16 +71,16 @@ const asksTheBank = inTurn(
 )
 
 const asksForMore = fc.oneof(
-  { weight: 2, arbitrary: claimsAgain },
-  revivesAClaim,
+  { weight: 2, arbitrary: returnsAgain },
+  revivesAReturn,
   sure(['seller refunds lines', 'seller refunds an amount', 'seller refunds a sale']),
   sure(['buyer cancels', 'seller retries', 'operator refunds all']),
 )
 
-/** Claims what has been paid for, revives old claims, and asks the bank as well. */
+/** Asks for what has been paid for, revives old returns, and asks the bank as well. */
 export const greedyBuyer: Steps = inTurn(
   sure('seller ships'),
-  claimsAgain,
+  returnsAgain,
   several(asksForMore, 2),
   maybe(asksTheBank),
   several(asksForMore, 2),

@@ -3,7 +3,7 @@
  * code with the groups and reads none of their rows. It only hears who did what, in which order,
  * and which refunds the payment service has declined.
  */
-import { Claims } from './claims.ts'
+import { Returns } from './returns.ts'
 import type { Deed, Refund, Sale } from './deeds.ts'
 import { Goods } from './goods.ts'
 import { Repayments } from './repayments.ts'
@@ -11,12 +11,12 @@ import { beyond, fits, least, minus, type PerLine, share, sum, together, totalOf
 
 export class Model {
   readonly goods: Goods
-  readonly claims: Claims
+  readonly returns: Returns
   readonly repayments: Repayments
 
   constructor(sale: Sale) {
     this.goods = new Goods(sale)
-    this.claims = new Claims(this.goods)
+    this.returns = new Returns(this.goods)
     this.repayments = new Repayments(this.goods)
   }
 
@@ -41,23 +41,23 @@ export class Model {
 
   /** J16: the most that a run may pay the seller now. */
   get payable(): number {
-    const { goods, claims } = this
+    const { goods, returns } = this
     if (this.repayments.isHeld) return 0
-    const unclaimed = goods.priceOf(minus(goods.kept, claims.claimed))
-    const free = least(unclaimed, beyond(goods.left, claims.held))
-    return sum(free) - this.commissionOn(free) + (sum(claims.claimed) > 0 ? 0 : goods.postage)
+    const unrequested = goods.priceOf(minus(goods.kept, returns.requested))
+    const free = least(unrequested, beyond(goods.left, returns.held))
+    return sum(free) - this.commissionOn(free) + (sum(returns.requested) > 0 ? 0 : goods.postage)
   }
 
   /** False: it must be refused. */
   hear(deed: Deed): boolean {
-    const { goods, claims, repayments } = this
+    const { goods, returns, repayments } = this
     switch (deed.verb) {
       case 'seller ships':
         if (!fits(deed.units, goods.open)) return false
         goods.ship(deed.units)
         return true
       case 'buyer claims':
-        return claims.open(deed.units)
+        return returns.open(deed.units)
       case 'seller retries':
       case 'operator retries':
       case 'operator records':
@@ -81,7 +81,7 @@ export class Model {
   }
 
   #refundFor(deed: Deed): Refund | undefined {
-    const { goods, claims, repayments } = this
+    const { goods, returns, repayments } = this
     const { verb, units, money, amounts, from, restock } = deed
     const { none } = goods
     switch (verb) {
@@ -115,20 +115,20 @@ export class Model {
       case 'seller refunds a mix':
         return this.#mix(deed)
       default:
-        return claims.hear(deed)
+        return returns.hear(deed)
     }
   }
 
   #units(shipped: PerLine, open: PerLine, restock: boolean): Refund | undefined {
-    const { goods, claims } = this
+    const { goods, returns } = this
     if (!fits(shipped, goods.kept) || !fits(open, goods.open)) return undefined
-    return together(claims.takeBack(shipped, restock), goods.cancel(open, restock))
+    return together(returns.takeBack(shipped, restock), goods.cancel(open, restock))
   }
 
   /** The units come first, then the amounts for lines, and then the amount for the whole order. */
   #mix({ units, from, restock, amounts, money }: Deed): Refund | undefined {
-    const { goods, claims } = this
-    const undo = [goods.snapshot(), claims.snapshot()]
+    const { goods, returns } = this
+    const undo = [goods.snapshot(), returns.snapshot()]
     const [shipped, open] = from === 'open' ? [goods.none, units] : [units, goods.none]
     const ofUnits = this.#units(shipped, open, restock)
     if (ofUnits && fits(amounts, goods.left) && sum(amounts) + money <= goods.totalLeft)

@@ -5,7 +5,7 @@ import type { Market } from './market.ts'
 import { ordered, termsOf, untilRepaid } from './shopping.ts'
 
 /** Two shipped units at 20.00, with 5.00 of postage. The buyer has asked to return one. */
-export async function claimed(market: Market) {
+export async function orderWithReturn(market: Market) {
   const order = await ordered(market, { units: 2, terms: termsOf(500, 0) })
   const { shop, shopper, path } = order
   const ask = () => shopper.send(`POST ${path}/returns`, { ...shop.units(1), reason: 'Cracked.' })
@@ -19,9 +19,9 @@ export async function claimed(market: Market) {
   }
 }
 
-export function claimRules(market: () => Market): void {
+export function returnRules(market: () => Market): void {
   it('an accepted return is refunded when the goods are back, without restocking [J15]', async () => {
-    const { shop, repaid, answer } = await claimed(market())
+    const { shop, repaid, answer } = await orderWithReturn(market())
     const instructions = 'Send it to 1 Quay.'
     expect((await answer({ state: 'accepted', answer: instructions })).body).toMatchObject({
       returns: [{ state: 'requested', stage: 'accepted', instructions }],
@@ -34,7 +34,7 @@ export function claimRules(market: () => Market): void {
   })
 
   it('a return can end with an amount, and the buyer keeps the unit [J14, J15]', async () => {
-    const { repaid, answer } = await claimed(market())
+    const { repaid, answer } = await orderWithReturn(market())
     const amount = usd(300)
     expect((await answer({ state: 'declined', amount })).code).toBe('INVALID_ARGUMENT')
     expect((await answer({ state: 'refunded', amount })).body).toMatchObject({
@@ -45,7 +45,7 @@ export function claimRules(market: () => Market): void {
   })
 
   it('the address stays while a claim is open, until the buyer withdraws it [J15, J16]', async () => {
-    const { shopper, answer, change } = await claimed(market())
+    const { shopper, answer, change } = await orderWithReturn(market())
     const [address] = await shopper.client.addresses()
     const erase = () => shopper.send(`DELETE /v1/addresses/${address?.id}`)
     expect((await erase()).code).toBe('ADDRESS_IN_USE')

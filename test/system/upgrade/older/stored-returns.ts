@@ -1,4 +1,4 @@
-/** A marketplace goes on with what test/integration/upgrade/store/claims.ts has left open. */
+/** A marketplace goes on with what test/integration/upgrade/store/returns.ts has left open. */
 import { beforeAll, expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../../buyer/api.ts'
 import { usd } from '../../../../operations/demo/people.ts'
@@ -12,7 +12,7 @@ import { command } from '../../../e2e/commands.ts'
 import { codeOf } from '../../../e2e/rules/asking.ts'
 import { oldPeople } from '../../../integration/upgrade/old-data.ts'
 
-const { password, respondent, claimant } = oldPeople
+const { password, respondent, returner } = oldPeople
 
 /** The stored orders, oldest first. */
 const names = [
@@ -25,7 +25,7 @@ const names = [
   'scratched',
 ] as const
 
-export function storedClaimTests(cluster: () => TestCluster): void {
+export function storedReturnTests(cluster: () => TestCluster): void {
   let seller: SellerClient
   let buyer: BuyerClient
   let orders: readonly OrderBody[]
@@ -33,7 +33,7 @@ export function storedClaimTests(cluster: () => TestCluster): void {
     seller = createSellerClient({ servers: cluster().report.sellers, giveUpAfterMs: 60_000 })
     buyer = createBuyerClient({ servers: cluster().report.buyers, giveUpAfterMs: 60_000 })
     await seller.login({ username: respondent, password })
-    await buyer.login({ username: claimant, password })
+    await buyer.login({ username: returner, password })
     orders = (await seller.listOrders()).items.toReversed()
   })
   const idOf = (name: (typeof names)[number]): number => orders[names.indexOf(name)]?.id ?? 0
