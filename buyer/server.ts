@@ -136,7 +136,7 @@ const recovery = startRecovery({
   watch,
   claimedBy: `${name}/recovery`,
   report,
-  onSettled: ({ id, state }, requestId) =>
+  onFinished: ({ id, state }, requestId) =>
     requestLog.of(requestId).info({ purchaseId: id, state }, 'a stalled purchase was settled'),
   onError: (error) => logger.error({ err: error }, 'stalled purchases cannot be listed'),
 })

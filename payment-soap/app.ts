@@ -47,7 +47,7 @@ export function createPaymentApp(options: PaymentAppOptions): Express {
   const requestLog = createRequestLog(logger)
   // The service has read its ledger before it listens. Later, the disk may hang.
   const readiness = async () => {
-    const written = payments.settled().then(() => ({ ready: true }))
+    const written = payments.flushed().then(() => ({ ready: true }))
     const ledger = await Promise.race([written, sleep(diskTimeoutMs, hangs, { ref: false })])
     return { ready: ledger.ready, checks: { ledger } }
   }

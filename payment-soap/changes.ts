@@ -65,7 +65,7 @@ export function changesRoutes(payments: Payments, cut: LedgerCut): Router {
   const takeCut = answering(z.object({ number: count }), async (request) => {
     cut.hearOf(request.number)
     const { number, position } = cut
-    await payments.settled()
+    await payments.flushed()
     return { run, number, position, mark: markAt(position) } satisfies LedgerCutReply
   })
   const read = answering(z.object({ after: count, upTo: count }), async ({ after, upTo }) =>

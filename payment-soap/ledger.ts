@@ -88,7 +88,7 @@ export class Ledger<LineRecord> {
   }
 
   /** Resolves when all earlier records are durable. */
-  settled(): Promise<void> {
+  flushed(): Promise<void> {
     return this.#lastAppend
   }
 

@@ -236,8 +236,8 @@ export class Payments {
   }
 
   /** Resolves when everything so far is on the disk. */
-  settled(): Promise<void> {
-    return this.#ledger.settled()
+  flushed(): Promise<void> {
+    return this.#ledger.flushed()
   }
 
   async close(): Promise<void> {
@@ -256,7 +256,7 @@ export class Payments {
   }
 
   async #durable<Answer>(answer: Answer): Promise<Answer> {
-    await this.#ledger.settled()
+    await this.#ledger.flushed()
     return answer
   }
 

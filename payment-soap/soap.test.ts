@@ -323,7 +323,7 @@ describe('the server', () => {
 
   it('is not ready while its disk hangs', async () => {
     const { server, payments } = await start()
-    const settled = vi.spyOn(payments, 'settled').mockReturnValue(new Promise(() => undefined))
+    const settled = vi.spyOn(payments, 'flushed').mockReturnValue(new Promise(() => undefined))
     const response = await fetch(`${server.url}/readyz`)
     expect([response.status, await response.text()]).toEqual([
       503,

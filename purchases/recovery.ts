@@ -47,7 +47,7 @@ export type RecoveryOptions = {
   readonly claimedBy: string
   readonly report: ReportProblem
   /** Called for each purchase that was driven here until it ended or had to wait. */
-  readonly onSettled?: (purchase: Purchase, requestId: string) => void
+  readonly onFinished?: (purchase: Purchase, requestId: string) => void
   /**
    * Called when the stalled purchases cannot be listed for a reason that will not pass by itself.
    */
@@ -225,12 +225,12 @@ async function attend(
 
 async function recover(
   purchase: Purchase,
-  { ports, claimedBy, onSettled }: RecoveryOptions,
+  { ports, claimedBy, onFinished }: RecoveryOptions,
   deadline: RequestDeadline,
 ): Promise<void> {
   const isAtLimit = purchase.state === 'unpaid' && purchase.authorizationId === undefined
   const driven = await (isAtLimit ? lookLast : takeOver)(purchase, { ports, claimedBy, deadline })
-  if (driven !== 'lost') onSettled?.(driven, deadline.requestId)
+  if (driven !== 'lost') onFinished?.(driven, deadline.requestId)
 }
 
 async function takeOver(

@@ -18,7 +18,7 @@ import type * as purchases from '../operations/purchases.ts'
 /** After the line, servers answer a purchase within 10 s, whether it is settled or not. */
 const PURCHASE_TIMEOUT_MS = 15_000
 /** How long `buy` waits for a purchase that is not in the queue. Servers settle it within 30 s. */
-const SETTLED_WITHIN_MS = 45_000
+const FINISHED_WITHIN_MS = 45_000
 /** The server answers as soon as the purchase has ended. The pause is for one that doesn't. */
 const WAIT = { prefer: 'wait=10' }
 const POLL_MS = 300
@@ -59,7 +59,7 @@ export function purchaseMethods(api: ApiClient) {
     async buy(seen: SeenCart, card: GivenCard, options?: BuyOptions): Promise<PurchaseBody> {
       const started = await startPurchase(api, seen, card, options)
       if (started.state === 'queued') options?.onQueued?.(started)
-      return settledPurchase(api, started, options?.onUnpaid)
+      return finishedPurchase(api, started, options?.onUnpaid)
     },
     /** Like `buy`, but returns as soon as the purchase has to wait: for its turn, payment or review. */
     startPurchase: (
@@ -107,7 +107,7 @@ async function startPurchase(
 }
 
 /** Polls a purchase until it is settled. If it fails, throws the problem that says why. */
-async function settledPurchase(
+async function finishedPurchase(
   api: ApiClient,
   started: PurchaseBody,
   onUnpaid: BuyOptions['onUnpaid'],
@@ -120,7 +120,7 @@ async function settledPurchase(
     attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
     isPatient: true,
   }
-  let giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
+  let giveUpAtMs = Date.now() + FINISHED_WITHIN_MS
   const stillOpen = { purchaseId, mayTakeEffect: true }
   let purchase = started
   let hasToldPage = false
@@ -139,7 +139,7 @@ async function settledPurchase(
       onUnpaid(purchase)
       hasToldPage = true
     }
-    if (purchase.state === 'queued' || payment) giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
+    if (purchase.state === 'queued' || payment) giveUpAtMs = Date.now() + FINISHED_WITHIN_MS
     if (Date.now() >= giveUpAtMs) {
       const detail = `Purchase ${purchaseId} is still ${purchase.state}. Look it up again later.`
       throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, ...stillOpen })

@@ -29,19 +29,19 @@ export async function buyWithProgress(
 ): Promise<PurchaseBody> {
   // The cart may change, so the prompt has to count its units again.
   context.unitsInCart = undefined
-  const settled = new AbortController()
+  const finished = new AbortController()
   let said: string | undefined
   const tell = (purchase: PurchaseBody): void => {
     const summary = `Purchase ${purchase.id} is ${purchase.state}: ${waitingFor(purchase)}`
     // `buy` reports the outcome, a moment later.
-    if (settled.signal.aborted || !isOpen(purchase.state) || summary === said) return
+    if (finished.signal.aborted || !isOpen(purchase.state) || summary === said) return
     if (said === undefined) announce(context, purchase.id)
     said = summary
     context.waitingFor = summary
     say(`${summary} …`)
     if (purchase.payment) sayWhereToPay(context, purchase.id, purchase.payment.url)
   }
-  void watchPurchase(context.client, tell, settled.signal)
+  void watchPurchase(context.client, tell, finished.signal)
   try {
     return await context.client.buy(seen, card, {
       onQueued: tell,
@@ -53,21 +53,21 @@ export async function buyWithProgress(
     if (isPaused(error) && !mayTakeEffect(error)) throw error
     throw ifInDoubt(error, `It may have been bought. Check first: ${asTyped(context, 'purchases')}`)
   } finally {
-    settled.abort()
+    finished.abort()
     context.waitingFor = undefined
   }
 }
 
-/** Looks at the purchase of the cart once a second, until `settled` is aborted. */
+/** Looks at the purchase of the cart once a second, until `finished` is aborted. */
 async function watchPurchase(
   client: BuyerClient,
   tell: (purchase: PurchaseBody) => void,
-  settled: AbortSignal,
+  finished: AbortSignal,
 ): Promise<void> {
   let purchaseId: string | undefined
   try {
-    await sleep(FIRST_LOOK_MS, undefined, { signal: settled })
-    for (; !settled.aborted; await sleep(POLL_MS, undefined, { signal: settled })) {
+    await sleep(FIRST_LOOK_MS, undefined, { signal: finished })
+    for (; !finished.aborted; await sleep(POLL_MS, undefined, { signal: finished })) {
       // An open purchase locks the cart, which names it.
       purchaseId ??= (await client.cart()).purchaseId ?? undefined
       if (purchaseId !== undefined) tell(await client.getPurchase(purchaseId))

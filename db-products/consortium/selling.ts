@@ -80,7 +80,7 @@ const holdRequest = ofTrade.extend({
 
 type HoldRequest = z.output<typeof holdRequest> & DeliveryRule
 
-const settlement = ofTrade.extend({
+const holdOutcome = ofTrade.extend({
   evidence,
   outcome: z.enum(['sold', 'released']),
   /** How many cancelled units the partner knows of. */
@@ -89,7 +89,7 @@ const settlement = ofTrade.extend({
   postageOf: tradeShapes.postageOf.optional(),
 })
 
-type Settlement = z.output<typeof settlement> & Selling
+type HoldOutcome = z.output<typeof holdOutcome> & Selling
 
 /** `withdraws`: its items, too. */
 const revocation = z.object({ partner, withdraws: z.boolean() })
@@ -116,7 +116,7 @@ export const sellingCalls = {
   settleHold: command('settleHold', {
     mustApply: true,
     callers: ['buyers'],
-    shape: (context) => fromJson(settlement).transform(makingOrders(context)),
+    shape: (context) => fromJson(holdOutcome).transform(makingOrders(context)),
     apply: settleHold,
     reply: asJson,
   }),
@@ -246,11 +246,11 @@ function isAsSeen(item: ItemRow, wordsHash: string | undefined): boolean {
 
 /** Null: this group has never heard of the purchase, so it sells nothing. */
 async function settleHold(
-  settlement: Settlement,
+  holdOutcome: HoldOutcome,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<Trade | null>> {
-  const { partner, purchaseId, outcome, toldUnits, evidence } = settlement
+  const { partner, purchaseId, outcome, toldUnits, evidence } = holdOutcome
   const key = keyOf(partner, purchaseId)
   const trade = await tables.get(trades, key)
   if (trade === undefined) {
@@ -260,12 +260,12 @@ async function settleHold(
     return succeed(putTrade(newTrade(key, { month, state: outcome, lines: [] }), tables))
   }
   const cancelled = trade.lines.reduce((sum, line) => sum + line.cancelled, 0)
-  if (trade.state === 'held') await end(trade, settlement, tables, groupTimeMs)
+  if (trade.state === 'held') await end(trade, holdOutcome, tables, groupTimeMs)
   else if (trade.is_untold && toldUnits === cancelled) {
     const lines = trade.lines.map(({ heard: _, ...line }) => line)
     putTrade({ ...trade, lines, is_untold: false }, tables, evidence)
   }
-  if (settlement.makesOrders) await takeRefunds(key, settlement, tables)
+  if (holdOutcome.makesOrders) await takeRefunds(key, holdOutcome, tables)
   return succeed(tradeView(await tradeAt(key, tables)))
 }
 
@@ -284,14 +284,14 @@ async function end(
   putTrade({ ...trade, state: outcome }, tables, evidence)
   await nextNumber(heldBy(trade.partner), tables, -unitsIn(trade.lines))
   const purchaseId = reservationIdOf(trade.partner, trade.purchase_id)
-  const settled = await (outcome === 'sold'
+  const ended = await (outcome === 'sold'
     ? confirm(
         { purchaseId, makesOrders, terms, mode: trade.mode ?? undefined },
         tables,
         groupTimeMs,
       )
     : release({ purchaseId }, tables, groupTimeMs))
-  assert(settled.ok, 'a trade that is held has a reservation that is held')
+  assert(ended.ok, 'a trade that is held has a reservation that is held')
 }
 
 type Revoked = {

@@ -11,7 +11,7 @@ import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import * as field from '../fields.ts'
 import { refuseField } from '../items/outcomes.ts'
-import { spareOf, warehouseOf, withOwedSettled, withUnits } from '../items/stock.ts'
+import { spareOf, warehouseOf, withOwedDeducted, withUnits } from '../items/stock.ts'
 import type { ItemRow } from '../items/tables.ts'
 
 /** Without `units` and `change`, the item only remembers `id` and `imported`. */
@@ -97,5 +97,5 @@ export function afterChangeByHand(item: ItemRow, change: number): Outcome<ItemRo
 
 function afterChange(item: ItemRow, change: number): Outcome<ItemRow> {
   const changed = withUnits(item, item.quantity + change)
-  return changed.ok ? succeed(withOwedSettled(changed.value)) : changed
+  return changed.ok ? succeed(withOwedDeducted(changed.value)) : changed
 }

@@ -18,7 +18,7 @@ import type { Units } from '../items/tables.ts'
 import { atMost, minus, plus } from '../items/units.ts'
 import { orderAt } from '../orders/access.ts'
 import { leftOf } from '../orders/money/amounts.ts'
-import { settling } from '../orders/money/bank.ts'
+import { endingLostDisputes } from '../orders/money/bank.ts'
 import type { DecidedCancellation, SellerOrderRow } from '../orders/tables.ts'
 import {
   openOf,
@@ -134,8 +134,8 @@ export async function grantDecided(
   const now = withRequest(ended, buyers, reason)
   // A lost dispute cancels the open units. If these were all that was left of the order, the operator
   // need not decide who bears the loss (refunds/disputes.ts).
-  const isSettled = now.disputes?.some(({ state }) => state === 'lost') && leftOf(now) === 0
-  await putOrder(isSettled ? settling(now, 'seller') : now, tables)
+  const isBorne = now.disputes?.some(({ state }) => state === 'lost') && leftOf(now) === 0
+  await putOrder(isBorne ? endingLostDisputes(now, 'seller') : now, tables)
   return await restOf(part, tables)
 }
 

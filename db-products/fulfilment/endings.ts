@@ -6,7 +6,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { settleOwed } from '../items/stock.ts'
+import { deductOwed } from '../items/stock.ts'
 import { plus } from '../items/units.ts'
 import { orderAt } from '../orders/access.ts'
 import { withParts } from '../orders/units.ts'
@@ -77,7 +77,7 @@ async function endOrder(
   if (message !== undefined) return refuse('ORDER_NOT_FOUND', { message })
   await takeBack(order, tables)
   tables.put(storeOrders, { ...order, ...(await cancel(order, 'seller', tables, isRestocked)) })
-  if (isRestocked) await settleOwed(order.lines, tables)
+  if (isRestocked) await deductOwed(order.lines, tables)
   if (needsTill && order.order_id !== null) await dropUnaccepted(order.order_id, tables)
   return succeed({})
 }

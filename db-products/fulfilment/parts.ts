@@ -3,7 +3,7 @@ import { assert } from '../../common/assert.ts'
 import { itemId, parsePurchaseId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
-import { addToItem, settleOwed } from '../items/stock.ts'
+import { addToItem, deductOwed } from '../items/stock.ts'
 import { items } from '../items/tables.ts'
 import { unitsBy } from '../items/units.ts'
 import { orderAt } from '../orders/access.ts'
@@ -73,7 +73,7 @@ async function route(order: StoreOrderRow, tables: TableSession, groupTimeMs: nu
     tables.put(storeOrders, { ...piece, ...(await send(piece, part, tables, groupTimeMs)) })
   }
   const cancelled = parts.flatMap(({ to, lines }) => (to === 'nobody' ? lines : []))
-  await settleOwed(cancelled, tables)
+  await deductOwed(cancelled, tables)
   await notePartMoved(order, tables)
   const needsSeller = parts.some(({ to }) => to === 'warehouse')
   await notePickupMoved({ ...order, needsSeller }, tables, groupTimeMs)

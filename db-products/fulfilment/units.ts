@@ -8,7 +8,7 @@ import type { UnitSource } from '../../common/orders/refunds.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { addToItem, settleOwed, warehouseOf } from '../items/stock.ts'
+import { addToItem, deductOwed, warehouseOf } from '../items/stock.ts'
 import { itemAt, items, type Units } from '../items/tables.ts'
 import { atMost, countOf, minus, plus } from '../items/units.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
@@ -99,7 +99,7 @@ export async function freeUnits(
       restocked.push(...part.lines)
     } else missing.push(...(await writeOff(part, tables)))
   }
-  await settleOwed(restocked, tables)
+  await deductOwed(restocked, tables)
   const loose = from ? [] : atMost(units, looseOf(placed))
   if (fate === 'write off' && !isSpoiled) await lowerOwed([...missing, ...loose], tables)
   if (fate !== 'restock') return

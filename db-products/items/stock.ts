@@ -63,24 +63,24 @@ export const spareOf = (item: ItemRow): number => Math.min(item.quantity, wareho
  * then on, the item owes at most what open purchases hold. Otherwise a failed purchase of the
  * offered units would make them disappear.
  */
-export function withOwedSettled(item: ItemRow, undelivered = 0): ItemRow {
+export function withOwedDeducted(item: ItemRow, undelivered = 0): ItemRow {
   const { counted } = item
   if (!counted?.owed) return item
   const spare = spareOf(item)
   const paid = Math.max(0, Math.min(counted.owed, undelivered, spare))
   const owed = spare > paid ? Math.min(counted.owed - paid, item.held) : counted.owed - paid
-  const settled = { ...item, put_up: item.put_up - paid, counted: { ...counted, owed } }
-  return withMoreForSale(settled, -paid)
+  const deducted = { ...item, put_up: item.put_up - paid, counted: { ...counted, owed } }
+  return withMoreForSale(deducted, -paid)
 }
 
 /** The same for the rows of these items. Call it only once their counts fit together again. */
-export async function settleOwed(
+export async function deductOwed(
   undelivered: readonly Units[],
   tables: TableSession,
 ): Promise<void> {
   for (const { serial, quantity } of plus(undelivered)) {
     const item = await itemAt(serial, tables)
-    const after = withOwedSettled(item, quantity)
+    const after = withOwedDeducted(item, quantity)
     if (after !== item) tables.put(items, after)
   }
 }

@@ -22,7 +22,7 @@ import { findDecidersOrder } from '../orders/access.ts'
 import { mailAbout } from '../orders/mails.ts'
 import { orderReply, type OrderView, viewOf } from '../orders/messages.ts'
 import { debtIn, leftOf, takenByBank, totalOf } from '../orders/money/amounts.ts'
-import { chargeForSeller, holdsFor, settling } from '../orders/money/bank.ts'
+import { chargeForSeller, holdsFor, endingLostDisputes } from '../orders/money/bank.ts'
 import { openGuessOf } from '../orders/money/due.ts'
 import { rulesOf } from '../orders/money/versions.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
@@ -84,7 +84,7 @@ async function noteDispute(
   const order = isLost && !news.isGuess ? await stop(paid, news.disputeId, tables) : paid
   // If all of it was cancelled, there is nothing left to bear.
   const isBorne = isLost && leftOf(order) === 0 && !openGuessOf(order)
-  await putTelling(isBorne ? settling(order, 'seller') : order, tables)
+  await putTelling(isBorne ? endingLostDisputes(order, 'seller') : order, tables)
   const text = mailText(news.state, news.disputeId)
   await mailAbout(order, { seller: { kind: 'dispute', text } }, tables)
   return succeed({})
@@ -142,7 +142,7 @@ async function decideDispute(
   // Another order's share may have paid this debt, so the operator retries it or records it.
   const paid = openGuessOf(order) ? order : withDebtDue(order, rules)
   const charged = borneBy === 'seller' ? rules.withRefund(paid, chargeForSeller(paid)) : paid
-  const decided = settling(charged, borneBy, paid)
+  const decided = endingLostDisputes(charged, borneBy, paid)
   const text = mailText('settled', lost.id)
   await mailAbout(decided, { seller: { kind: 'dispute', text, by: borneBy } }, tables)
   return await viewOf(await putTelling(decided, tables), tables)

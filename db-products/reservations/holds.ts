@@ -15,7 +15,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { SaleTerms } from '../declare.ts'
 import { placeParts } from '../fulfilment/parts.ts'
-import { withMoreForSale, withOwedSettled } from '../items/stock.ts'
+import { withMoreForSale, withOwedDeducted } from '../items/stock.ts'
 import { itemAt, type ItemRow, items } from '../items/tables.ts'
 import { showInLedger } from '../ledger/book.ts'
 import { countUnpaid } from '../orders/at-pickup.ts'
@@ -205,7 +205,7 @@ async function moveUnits(
   const item = await itemAt(serial, tables)
   const moved = withMoreForSale({ ...item, held: item.held + added.held }, added.forSale)
   assert(moved.held >= 0 && moved.quantity >= 0, 'only units that are there are moved')
-  tables.put(items, withOwedSettled(moved, added.forSale))
+  tables.put(items, withOwedDeducted(moved, added.forSale))
 }
 
 function put(

@@ -13,7 +13,7 @@ import { counters } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { findItem } from '../items/rows.ts'
-import { settleOwed, spareOf, withMoreForSale } from '../items/stock.ts'
+import { deductOwed, spareOf, withMoreForSale } from '../items/stock.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { isLive } from '../ledger/live.ts'
 import { release } from './holds.ts'
@@ -65,7 +65,7 @@ async function count(
 ): Promise<Outcome<Units[]>> {
   if (sale.restock) {
     const back = await putBack(sale, tables)
-    await settleOwed(back, tables)
+    await deductOwed(back, tables)
     return succeed(back.map(unitsOf))
   }
   if (await isTestAmongReal(sale.mode, tables)) return succeed([])

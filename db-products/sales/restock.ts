@@ -2,7 +2,7 @@
 import { assert } from '../../common/assert.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { withMoreForSale, withOwedSettled } from '../items/stock.ts'
+import { withMoreForSale, withOwedDeducted } from '../items/stock.ts'
 import { itemAt, items } from '../items/tables.ts'
 import { countForSeller } from '../sellers/counts.ts'
 import { type SaleRow, sales } from './tables.ts'
@@ -55,6 +55,6 @@ export async function restock(
   // Units that the buyer still gets cannot come back.
   const returned = Math.min(units, room, sale.quantity - sale.returned - stillOpen)
   if (returned <= 0) return
-  tables.put(items, withOwedSettled(withMoreForSale(item, returned), isReturn ? 0 : returned))
+  tables.put(items, withOwedDeducted(withMoreForSale(item, returned), isReturn ? 0 : returned))
   tables.put(sales, { ...sale, returned: sale.returned + returned })
 }

@@ -3,7 +3,7 @@ import { assert } from '../../common/assert.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { addToItem, settleOwed } from '../items/stock.ts'
+import { addToItem, deductOwed } from '../items/stock.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { type ShelfKey, type ShelfRow, shelves, type StoreRow, stores } from './tables.ts'
 
@@ -103,7 +103,7 @@ export async function giveBack(key: ShelfKey, offered: number, tables: TableSess
   }
   await updateShelf(key, () => after, tables)
   await addToItem(key.serial, { forSale: units }, tables)
-  await settleOwed([{ serial: key.serial, quantity: units }], tables)
+  await deductOwed([{ serial: key.serial, quantity: units }], tables)
 }
 
 /** A till says every ten seconds or so that it is there. */

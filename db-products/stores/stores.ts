@@ -10,7 +10,7 @@ import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { belongsTo, findItem, itemNotFound } from '../items/rows.ts'
-import { addToItem, settleOwed, warehouseOf } from '../items/stock.ts'
+import { addToItem, deductOwed, warehouseOf } from '../items/stock.ts'
 import { itemAt, type ItemRow, items } from '../items/tables.ts'
 import { keyHash, noStore, sellersStore } from './access.ts'
 import { jsonReply, showStock } from './messages.ts'
@@ -150,7 +150,7 @@ async function setStock(command: Stock, tables: TableSession): Promise<Outcome<S
     tables.put(shelves, { ...shelf, stocked_position: shelf.position })
   }
   await addToItem(item.serial, { forSale: -moreOwn }, tables)
-  await settleOwed([{ serial: item.serial, quantity: -moreOnline }], tables)
+  await deductOwed([{ serial: item.serial, quantity: -moreOnline }], tables)
   // No till was ever there, so none knows of these units. The recall needs no answer.
   if (store.value.heard_at_ms === null) await giveBack(before, after.recall, tables)
 

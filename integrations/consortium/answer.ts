@@ -40,7 +40,7 @@ const operations: Readonly<Record<string, (call: PartnerCall) => Promise<object>
   'POST /quotes': ({ shop, body, deadline }) =>
     answerQuote(shop, parse(messages.quoteRequest, body), deadline),
   'PUT /holds/{id}': hold,
-  'PUT /holds/{id}/outcome': settle,
+  'PUT /holds/{id}/outcome': endHold,
   'POST /purchases/{id}': answerInquiry,
   'PUT /orders/{id}/wishes': (call) =>
     answerRequests(aboutOrder(call), parse(messages.orderRequests, call.body)),
@@ -225,7 +225,7 @@ async function hold(call: PartnerCall): Promise<z.output<typeof messages.holdAns
   }
 }
 
-async function settle(call: PartnerCall): Promise<z.output<typeof messages.outcomeAnswer>> {
+async function endHold(call: PartnerCall): Promise<z.output<typeof messages.outcomeAnswer>> {
   const { outcome, itemIds, ...repaid } = parse(messages.outcomeRequest, call.body)
   const fields = { ...keyOf(call), outcome, ...repaid }
   // Another of our servers may know that group. Then "we deliver nothing" would be wrong.

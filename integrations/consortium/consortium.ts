@@ -8,13 +8,13 @@ import { eraseAddresses } from './trade/orders.ts'
 import { type PartnerQuote, quoteAt, type QuoteRequest } from './trade/quote.ts'
 import { receiptAt } from './trade/receipts.ts'
 import {
-  keepSettling,
+  keepEndingTrades,
   type OpenRefund,
   repeatedly,
-  type Settling,
+  type EndingOptions,
   type OutcomeNotice,
   sendOutcome,
-} from './trade/settle.ts'
+} from './trade/end.ts'
 
 /** The partners, as owners of units. */
 export type PartnerOwners = {
@@ -61,10 +61,10 @@ export function joinConsortium(home: Home): Consortium {
         const follower = new Follower(home, link, server)
         void follower.run(options.signal)
         // Any server could settle. It is left to the follower, so that not all of them do it.
-        const settling = { ...options, isInCharge: () => follower.isFollowing }
+        const ending = { ...options, isInCharge: () => follower.isFollowing }
         for (const [place, books] of home.books.entries()) {
           const group = shop.groups[place]
-          if (group) void keepSettling({ home, shop, group }, link, books, settling)
+          if (group) void keepEndingTrades({ home, shop, group }, link, books, ending)
         }
         return follower
       })
@@ -80,7 +80,7 @@ export function joinConsortium(home: Home): Consortium {
 async function keepErasing(
   home: Home,
   shop: Shop,
-  { signal, isInCharge }: Pick<Settling, 'signal' | 'isInCharge'>,
+  { signal, isInCharge }: Pick<EndingOptions, 'signal' | 'isInCharge'>,
 ): Promise<void> {
   const failed = (error: unknown): void =>
     home.warn('', 'the addresses of orders that have ended cannot be erased yet', error)

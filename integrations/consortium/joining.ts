@@ -8,7 +8,7 @@ import { usualDebtMax } from './debt.ts'
 import { deadlineOf, firstBooks, type Home } from './link.ts'
 import { partnerCalled, revoke } from './operator.ts'
 import { ROSTER_POLL_MS } from './roster.ts'
-import { dueTrades } from './trade/settle.ts'
+import { dueTrades } from './trade/end.ts'
 import type { Freed } from './views.ts'
 
 /** What a new partner is offered in our line. */

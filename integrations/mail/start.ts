@@ -116,8 +116,8 @@ function mailsOf(name: string, group: Pick<Customers, 'listMails' | 'settleMails
   return {
     name,
     list: ({ limit, local }) => group.listMails({ context: { local }, limit }, withDeadline()),
-    settle: (settlement) =>
-      group.settleMails({ context: unkeyedContext(), ...settlement }, withDeadline()),
+    recordOutcomes: (outcomes) =>
+      group.settleMails({ context: unkeyedContext(), ...outcomes }, withDeadline()),
   }
 }
 

@@ -100,7 +100,7 @@ export function termsOfPartnerPayment({ amount }: { readonly amount: number }): 
 }
 
 /** Each step of a purchase or a refund is taken before it is recorded, so only these add up. */
-export function isSettled({ purchase, refunds }: PurchaseBooks): boolean {
+export function isFinished({ purchase, refunds }: PurchaseBooks): boolean {
   return !(purchase && isOpen(purchase.state)) && !refunds.some(({ state }) => isRefundOpen(state))
 }
 
@@ -239,7 +239,7 @@ type Records = {
 
 export function termsOf({ purchases, balances, partnerPayments }: Records): Terms {
   return addTerms([
-    ...purchases.filter(isSettled).map(termsOfPurchase),
+    ...purchases.filter(isFinished).map(termsOfPurchase),
     ...balances.map(termsOfSeller),
     ...partnerPayments.map(termsOfPartnerPayment),
   ])

@@ -39,7 +39,7 @@ it('believes that replicas disagree only if they keep the same values', async ()
 })
 
 it('gives the servers time to settle what seems stuck', async () => {
-  const soonSettled = (look: number) => (look < 5 ? [one('purchase-stuck', 'stuck')] : [])
-  expect(await sentencesAfter(soonSettled, 600_000)).toEqual([])
-  expect(await sentencesAfter(soonSettled, 0)).toEqual(['stuck'])
+  const soonFinished = (look: number) => (look < 5 ? [one('purchase-stuck', 'stuck')] : [])
+  expect(await sentencesAfter(soonFinished, 600_000)).toEqual([])
+  expect(await sentencesAfter(soonFinished, 0)).toEqual(['stuck'])
 })

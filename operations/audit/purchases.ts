@@ -11,7 +11,7 @@ import { checkPurchase } from './checks/purchase.ts'
 import { neededAddresses } from './checks/seller-orders.ts'
 import { differencesIn, type Version, versionsIn } from './copies.ts'
 import type { Differences } from './difference.ts'
-import { isSettled, termsOfPurchase } from './equation.ts'
+import { isFinished, termsOfPurchase } from './equation.ts'
 import type { Copies, GroupViews } from './group.ts'
 import {
   asTexts,
@@ -122,7 +122,7 @@ function lookAt(
   const check = (records: readonly unknown[]) => checkPurchase(booksOf(records))
   const differences = differencesIn(versions, check, { noun: 'purchase', subject: given.id })
   const books = booksOf(versions.map(([one]) => one.record))
-  const terms = !isMalformed(differences) && isSettled(books) ? termsOfPurchase(books) : undefined
+  const terms = !isMalformed(differences) && isFinished(books) ? termsOfPurchase(books) : undefined
   const notes = isMalformed(differences) ? [] : [...overpaidByEarlierReleases(books)]
   return { key: given.id, differences, notes, terms, books, ...covered(books) }
 }

@@ -68,7 +68,7 @@ export function reservations(
     ).catch(() => [])
     return lists.flatMap((list) => list.items)
   }
-  const settle =
+  const endReservation =
     (step: 'confirm' | 'release'): Reservations['confirm'] =>
     async ({ id: purchaseId, lines, checkout }, deadline) => {
       const mode = step === 'confirm' ? modeOfPayment(checkout) : undefined
@@ -78,10 +78,10 @@ export function reservations(
         ...(mode && { mode }),
       }
       await atEach(lines, async (group) => {
-        const settled = await silence.watch(group, group[step](request, { deadline }))
+        const ended = await silence.watch(group, group[step](request, { deadline }))
         const outcome = step === 'confirm' ? 'sold' : 'released'
-        for (const partner of partnersIn(settled.lines)) {
-          const itemIds = settled.lines.flatMap((line) =>
+        for (const partner of partnersIn(ended.lines)) {
+          const itemIds = ended.lines.flatMap((line) =>
             line.soldBy === partner ? line.idAtPartner : [],
           )
           partners.sendOutcome(partner, { purchaseId, outcome, itemIds })
@@ -142,8 +142,8 @@ export function reservations(
         postage: reserved.flatMap((ofGroup) => ofGroup.postage),
       }
     },
-    confirm: settle('confirm'),
-    release: settle('release'),
+    confirm: endReservation('confirm'),
+    release: endReservation('release'),
     ...refundsAt({ groups, at, silence }),
   }
 }

@@ -8,7 +8,7 @@ import { AppError } from '../../common/errors.ts'
 import type { Tier } from '../../common/fair-queue.ts'
 import { AddressSlots } from '../../platform/http/rate-limit.ts'
 import type { Ports, Purchase, ReportProblem } from '../ports.ts'
-import { settle } from './settle.ts'
+import { finishPurchase } from './finish.ts'
 import { DRIVE_WITHIN_MS } from '../timing.ts'
 import type { Permit, Turns } from './turns.ts'
 
@@ -114,18 +114,18 @@ export function createCheckout(options: CheckoutOptions): Checkout {
         resolve(undefined)
       }
     })
-    const settling = track(settle({ ...work, onOutage }).finally(release))
-    settling.then(
-      (settled) => settled?.state === 'queued' && turns.notice(),
+    const finishing = track(finishPurchase({ ...work, onOutage }).finally(release))
+    finishing.then(
+      (finished) => finished?.state === 'queued' && turns.notice(),
       // If the client has its answer already, this is the only way to learn of a bug.
       (error: unknown) => report(purchase.id, error, deadline.requestId),
     )
-    const settled = await within(
-      Promise.race([settling, heldUp]),
+    const finished = await within(
+      Promise.race([finishing, heldUp]),
       remainingMs(answerBy, clock.nowMs()),
     )
     const isRepeat = replayed && purchase.claimedBy !== claimedBy
-    return { purchase: settled ?? (await latest(purchase, answerBy)), isRepeat }
+    return { purchase: finished ?? (await latest(purchase, answerBy)), isRepeat }
   }
 
   async function waitForPermit({ beforeWaiting, address }: CheckoutRequest): Promise<Permit> {

@@ -49,7 +49,7 @@ export class Belonging {
 
   /** Undefined: this disk knows of no identity. */
   get own(): Pick<Stamp, 'identity' | 'standing'> | undefined {
-    if (this.#own?.standing === 'guest' && !this.#options.core.isEmpty()) this.#settle()
+    if (this.#own?.standing === 'guest' && !this.#options.core.isEmpty()) this.#adopt()
     return this.#own
   }
 
@@ -86,7 +86,7 @@ export class Belonging {
   learn(identity: GroupIdentity): void {
     const { own } = this
     if (own === undefined) this.#own = { identity, standing: 'learnt' }
-    else if (own.standing === 'guest') this.#settle()
+    else if (own.standing === 'guest') this.#adopt()
   }
 
   /** A write with the identity has become durable. */
@@ -134,7 +134,7 @@ export class Belonging {
   }
 
   /** The guest has taken data of its group. */
-  #settle(): void {
+  #adopt(): void {
     this.#become(this.#host.isSealed ? 'sealed' : 'learnt')
   }
 

@@ -23,11 +23,11 @@ const postponed = z.object({
   problem: z.string().max(300).refine(isPlainText, { error: 'must be plain text' }),
   isExcused: z.boolean(),
 })
-const settlement = z.object({
+const outcomes = z.object({
   ended: z.array(mailId).max(MAILS_MAX),
   postponed: z.array(postponed).max(MAILS_MAX),
 })
-type Settlement = z.output<typeof settlement>
+type MailOutcomes = z.output<typeof outcomes>
 
 type MailList = { mails: ReturnType<typeof mailMessage>[]; count: number }
 
@@ -37,13 +37,13 @@ export const listMails: QueryDeclaration<z.output<typeof mailPage>, MailList, Co
   answer: findMails,
 }
 
-export const settleMails: CommandDeclaration<Settlement, object, object, Context> = {
+export const settleMails: CommandDeclaration<MailOutcomes, object, object, Context> = {
   callers: ['buyers'],
-  shape: settlement,
+  shape: outcomes,
   prefetch({ ended, postponed }, keys) {
     keys.add(mails, ...ended.map((id) => ({ id })), ...postponed.map(({ id }) => ({ id })))
   },
-  apply: settle,
+  apply: recordOutcomes,
   reply: () => ({}),
 }
 
@@ -61,8 +61,8 @@ async function findMails(
   return { mails: found.map(mailMessage), count: all?.count ?? found.length }
 }
 
-async function settle(
-  { ended, postponed }: Settlement,
+async function recordOutcomes(
+  { ended, postponed }: MailOutcomes,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<object>> {

@@ -104,7 +104,7 @@ export function receiveReadIndexRequest(
 /** A leader knows what is committed only once an entry of its term is (section 6.4, step 1). */
 function beginRound(raft: Raft, leader: Leader): void {
   const { waiting } = raft.barriers
-  settleRounds(raft, leader)
+  confirmRounds(raft, leader)
   if (leader.readRounds.length >= ROUNDS_MAX) return
   if (waiting.size === 0 && leader.readRequests.size === 0) return
   if (raft.commitIndex < leader.termStartIndex) return
@@ -117,7 +117,7 @@ function beginRound(raft: Raft, leader: Leader): void {
   })
   waiting.clear()
   leader.readRequests.clear()
-  if (isQuorum(raft, 0)) settleRounds(raft, leader)
+  if (isQuorum(raft, 0)) confirmRounds(raft, leader)
   else sendRound(raft, leader)
 }
 
@@ -129,11 +129,11 @@ export function recordRoundReply(
   round: Round,
 ): void {
   if (round > progress.ackedRound) progress.ackedRound = round
-  settleRounds(raft, leader)
+  confirmRounds(raft, leader)
 }
 
 /** Also called without a reply: a change of the voters may have made the replies a quorum. */
-function settleRounds(raft: Raft, leader: Leader): void {
+function confirmRounds(raft: Raft, leader: Leader): void {
   const { progress, readRounds } = leader
   for (let [oldest] = readRounds; oldest !== undefined; [oldest] = readRounds) {
     let answered = 0

@@ -14,7 +14,7 @@ import type {
 import type { LogIndex } from '../replicated-log.ts'
 import { encodeAppliedContext, encodeHardState } from './hard-state.ts'
 import { completeProposal, drainProposals } from './replication/proposals.ts'
-import { settleConfiguration } from './membership/membership.ts'
+import { finishConfiguration } from './membership/membership.ts'
 import { drainBarriers } from './read-index.ts'
 import { replicate } from './replication/replication.ts'
 import { beginInstall } from './log/snapshot.ts'
@@ -25,7 +25,7 @@ import { nextTrim } from './log/trim.ts'
 import { asIndex, type Entry, type RaftBody, type RaftMessage, type Term } from './types.ts'
 
 export function gatherReady(raft: Raft): Ready<RaftMessage> | undefined {
-  settleConfiguration(raft)
+  finishConfiguration(raft)
   drainProposals(raft)
   drainBarriers(raft)
   if (raft.role.kind === 'leader') {

@@ -9,7 +9,7 @@ import { originKey, requeueForwarded } from './replication/proposals.ts'
 import { newProgress } from './replication/progress.ts'
 import { requeueInFlight } from './read-index.ts'
 import { refreshMembers } from './membership/seats.ts'
-import { settleHandover } from './election/transfer.ts'
+import { finishHandover } from './election/transfer.ts'
 import { configurationOf, type Leader, nextIndexAfter, type Raft } from './state.ts'
 import { asIndex, asTerm, type Entry, emptyPrefixIndex, type Round, type Term } from './types.ts'
 
@@ -150,7 +150,7 @@ function follow(raft: Raft, leader: MemberId | undefined): void {
   if (leader === raft.leader) return
   raft.leader = leader
   if (leader === undefined) raft.leaderlessSince = raft.now
-  else settleHandover(raft, leader)
+  else finishHandover(raft, leader)
   requeueForwarded(raft)
   requeueInFlight(raft, undefined)
 }

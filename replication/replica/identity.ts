@@ -72,7 +72,7 @@ export class DataIdentity {
       if (problems.length > 0) throw new UnfitData(problems.join(' '))
     }
     this.founders = stored?.members ?? own.members
-    if (stored?.currencyDecimals === undefined) await this.#settleDecimals(client, data, stored)
+    if (stored?.currencyDecimals === undefined) await this.#adoptDecimals(client, data, stored)
     await client.query(
       `INSERT INTO replica.identity (one, identity) VALUES (true, $1)
        ON CONFLICT (one) DO UPDATE SET identity = excluded.identity`,
@@ -97,7 +97,7 @@ export class DataIdentity {
   }
 
   /** Data without decimals takes the configured ones, unless that would be a guess. */
-  async #settleDecimals(client: ClientBase, data: string, stored?: DataSettings): Promise<void> {
+  async #adoptDecimals(client: ClientBase, data: string, stored?: DataSettings): Promise<void> {
     const { prices } = this.#plan
     if (prices === undefined || impliedDecimals(prices.config.currency) !== undefined) return
     // Another machine may have been given another answer.

@@ -112,7 +112,7 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
     if (time.unixMs === 0) return false
     const leadMs = withCorrections(reading, reading.correctedMs, time).unixMs - time.unixMs
     const isFarAhead = leadMs > ageMaxMs
-    if (haveAllHadTheirTurn()) steady.settle(isFarAhead ? leadMs - intervalMs : 0)
+    if (haveAllHadTheirTurn()) steady.calibrate(isFarAhead ? leadMs - intervalMs : 0)
     return isFarAhead
   }
 
@@ -182,7 +182,7 @@ type OwnReading = Reading & { readonly correctedMs: number }
  * ahead.
  */
 class SteadyClock {
-  /** Until settle(), the reading rests only on the clock of this machine. */
+  /** Until calibrate(), the reading rests only on the clock of this machine. */
   isNew = true
   readonly #clock: Clock
   readonly #groupTime: () => GroupTime
@@ -201,7 +201,7 @@ class SteadyClock {
   }
 
   /** The reading has been compared with those of the others, and goes back by `leadMs`. */
-  settle(leadMs: number): void {
+  calibrate(leadMs: number): void {
     this.isNew = false
     if (this.#last) this.#last = { ...this.#last, unixMs: this.#last.unixMs - leadMs }
   }

@@ -47,7 +47,7 @@ export class Watch {
   #nowMs = 0
   #heardAtMs = 0
   /** When the last probes have ended, or were made needless. */
-  #settledAtMs = 0
+  #clearedAtMs = 0
   #uploadingUntilMs = 0
   #doubt: Doubt | undefined
 
@@ -93,11 +93,11 @@ export class Watch {
 
   #noteHeard(): void {
     this.#heardAtMs = this.#nowMs
-    this.#settle()
+    this.#clearDoubt()
   }
 
-  #settle(): void {
-    this.#settledAtMs = this.#nowMs
+  #clearDoubt(): void {
+    this.#clearedAtMs = this.#nowMs
     this.#doubt = undefined
   }
 
@@ -106,7 +106,7 @@ export class Watch {
     if (this.#isOverdue()) giveUp()
     else if (probeIntervalMs === undefined) return
     else if (this.#doubt !== undefined) this.#weigh(this.#doubt, probeTimeoutMs(probeIntervalMs))
-    else if (this.#nowMs - this.#settledAtMs >= Math.max(probeIntervalMs, line.slackMs / 2)) {
+    else if (this.#nowMs - this.#clearedAtMs >= Math.max(probeIntervalMs, line.slackMs / 2)) {
       void this.#probeOwn()
     }
   }
@@ -139,7 +139,7 @@ export class Watch {
       if (silentMs >= patienceMs) this.#options.giveUp(doubt.others.alive)
     } else if (doubt.others === 'none') {
       // All are probed again after the interval, because one of them may be starting.
-      this.#settle()
+      this.#clearDoubt()
     }
   }
 

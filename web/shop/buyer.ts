@@ -80,8 +80,8 @@ function inTurn(work: (show: Show) => Promise<CartBody>): Promise<CartBody> {
 async function refreshed(show: Show): Promise<CartBody> {
   await joinGuestCart()
   const now = await buyer.cart()
-  const isSettled = now.saved || now.purchaseId !== null
-  return await show(async () => (isSettled ? now : buyer.mergeCart().catch(() => now)))
+  const needsNoMerge = now.saved || now.purchaseId !== null
+  return await show(async () => (needsNoMerge ? now : buyer.mergeCart().catch(() => now)))
 }
 
 export const loadCart = (): Promise<CartBody> => session.call(() => inTurn(refreshed))

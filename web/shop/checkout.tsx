@@ -127,7 +127,7 @@ function Payment({ seen, delivering }: PaymentProps) {
       ? `Order now, and pay ${totalText(seen)} at pickup`
       : `Pay ${totalText(seen)}${isHosted ? ' with Stripe' : ''}`
   const busyText = way === 'card' ? 'Paying …' : 'Reserving your items …'
-  if (!delivering.isSettled && !isRepeat && !isBusy) {
+  if (!delivering.isFinal && !isRepeat && !isBusy) {
     return (
       <section class="card stack" aria-label="Payment">
         <h2>Payment</h2>

@@ -10,7 +10,7 @@ import { useCatalog } from './catalog.ts'
 import { CategoryLinks, categoryPath } from './finding/category.tsx'
 import { BESIDE_RESULTS_MAX, type Everything, findEverything } from './finding/everything.ts'
 import { Filters } from './finding/filters.tsx'
-import { queryOf, useParams, useSettled } from './finding/params.ts'
+import { queryOf, useParams, useDebounced } from './finding/params.ts'
 import { NoResults, Results } from './finding/results.tsx'
 import { Shelf, Tiles } from './items.tsx'
 import { Holiday, Seller, sellerName, useSeller } from './seller.tsx'
@@ -43,12 +43,12 @@ export function SearchBox() {
 }
 
 function useEverything(query: SearchQuery): Loading<Everything> {
-  const settled = useSettled(JSON.stringify(query))
-  const first = useCatalog(settled, () => findEverything(JSON.parse(settled)))
+  const debounced = useDebounced(JSON.stringify(query))
+  const first = useCatalog(debounced, () => findEverything(JSON.parse(debounced)))
   const later = first.value?.later
-  const late = useLoad(`${first.isBusy} ${settled}`, async () => ({ later, whole: await later }))
+  const late = useLoad(`${first.isBusy} ${debounced}`, async () => ({ later, whole: await later }))
   const found = later && late.value?.later === later ? { ...first, value: late.value.whole } : first
-  return keptForBack(`everything ${settled}`, found)
+  return keptForBack(`everything ${debounced}`, found)
 }
 
 export function SearchPage() {

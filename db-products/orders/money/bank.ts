@@ -89,7 +89,7 @@ export function chargeForSeller(order: SellerOrderRow): NewRefund {
  * Ends the lost disputes. `before` is the order without the seller's charge. Each dispute keeps its
  * part of that charge, because a late win gives it back.
  */
-export function settling(
+export function endingLostDisputes(
   order: SellerOrderRow,
   borneBy: Dispute['borneBy'],
   before = order,

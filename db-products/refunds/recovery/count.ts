@@ -13,7 +13,7 @@ import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { isGroupAt } from '../../../replication/state-machine/state-tables.ts'
 import { putOwing } from '../../fulfilment/changes.ts'
 import { type Fate, fateOf, lowerOwed, writeOff } from '../../fulfilment/units.ts'
-import { settleOwed } from '../../items/stock.ts'
+import { deductOwed } from '../../items/stock.ts'
 import { itemAt, items } from '../../items/tables.ts'
 import { countOf, minus } from '../../items/units.ts'
 import { showIfEarlier } from '../../ledger/orders.ts'
@@ -137,7 +137,7 @@ async function moveUnits(
   const { stores } = await itemAt(sale.serial, tables)
   const owed = open ?? sale.quantity - sale.refunded
   const { backOnSale = 0, stillOpen = 0 } = stores ? await parts.drop(sale, owed, fate) : {}
-  await settleOwed([{ serial: sale.serial, quantity: backOnSale }], tables)
+  await deductOwed([{ serial: sale.serial, quantity: backOnSale }], tables)
   const counts = { units: units - backOnSale, stillOpen: open ?? stillOpen }
   if (fate === 'restock') await restock(sale.sale_serial, counts, tables)
 }

@@ -61,10 +61,10 @@ async function patiently(
   for (let looks = 1; ; looks += 1) {
     const answers = await look()
     const heard = answers.filter(({ report }) => report !== undefined)
-    const isSettled =
+    const isStable =
       running.every((one) => heard.some((answer) => isSameAddress(answer, one))) &&
       (heard.length === 0 || heard.some(({ report }) => report?.writable))
-    if (isSettled || looks === looksMax) return answers
+    if (isStable || looks === looksMax) return answers
     await sleep(lookEveryMs)
   }
 }

@@ -8,7 +8,7 @@ import type {
   Mail,
   MailGroup,
   Ports,
-  Settlement,
+  MailOutcomes,
 } from './ports.ts'
 import { AWAITS_CONFIRMATION, confirmationDelayMs } from './timing.ts'
 
@@ -70,8 +70,8 @@ export class Backlog {
   }
 
   /** Tells the group all that is decided, in one write. False: there was nothing. */
-  async settle(): Promise<boolean> {
-    const { ended, postponed }: Settlement = { ended: [], postponed: [] }
+  async recordOutcomes(): Promise<boolean> {
+    const { ended, postponed }: MailOutcomes = { ended: [], postponed: [] }
     for (const [id, disposition] of this.#dispositions) {
       if (disposition?.kind === 'postponed') {
         const { kind: _, ...postponement } = disposition
@@ -80,7 +80,7 @@ export class Backlog {
     }
     const ids = [...ended, ...postponed.map(({ id }) => id)]
     if (ids.length === 0) return false
-    await this.#group.settle({ ended, postponed })
+    await this.#group.recordOutcomes({ ended, postponed })
     for (const id of ids) this.#dispositions.delete(id)
     return true
   }

@@ -12,7 +12,7 @@ import type { MailGroup, Ports } from './ports.ts'
 import { isOutage } from './timing.ts'
 
 /** A death repeats the mails that were sent within about this time. */
-const SETTLE_EVERY_MS = 200
+const RECORD_EVERY_MS = 200
 /** Under load, this makes the batches large. */
 const LIST_EVERY_MS = 1_000
 /** So that a steady trickle of mails does not take and end the claim each time. */
@@ -48,7 +48,7 @@ export async function sendWhileClaimed(
     while (maySend() && performance.now() - busyAtMs < LINGER_MS) {
       queue.advance()
       if (!queue.isEmpty) isBusy()
-      await pause(SETTLE_EVERY_MS, stopping)
+      await pause(RECORD_EVERY_MS, stopping)
     }
     over.abort()
     await Promise.race([queue.drain(), pause(GRACE_MS, cut.signal)])
@@ -69,8 +69,8 @@ async function serveGroup(group: MailGroup, term: Term): Promise<void> {
   let hasMore = false
   while (!over.aborted) {
     try {
-      const hasSettled = await backlog.settle()
-      if (performance.now() >= listAtMs || (hasMore && hasSettled)) {
+      const hasRecorded = await backlog.recordOutcomes()
+      if (performance.now() >= listAtMs || (hasMore && hasRecorded)) {
         listAtMs = performance.now() + LIST_EVERY_MS
         const page = await unlessAborted(backlog.read(), over)
         hasMore = page.hasMore
@@ -78,7 +78,7 @@ async function serveGroup(group: MailGroup, term: Term): Promise<void> {
         if (hasMore) queue.makeRoom(backlog)
       }
       if (backlog.size > 0) term.isBusy()
-      await pause(SETTLE_EVERY_MS, over)
+      await pause(RECORD_EVERY_MS, over)
     } catch (error) {
       report(error)
       queue.withdraw(backlog)
@@ -86,5 +86,5 @@ async function serveGroup(group: MailGroup, term: Term): Promise<void> {
     }
   }
   await term.drained
-  await backlog.settle().catch(report)
+  await backlog.recordOutcomes().catch(report)
 }

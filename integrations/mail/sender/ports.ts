@@ -53,7 +53,7 @@ export type Disposition =
   | { readonly kind: 'sent' | 'kept' | 'given_up' | 'dropped' }
   | ({ readonly kind: 'postponed' } & Postponement)
 
-export type Settlement = {
+export type MailOutcomes = {
   readonly ended: number[]
   readonly postponed: (Postponement & { readonly id: number })[]
 }
@@ -62,7 +62,7 @@ export type MailGroup = {
   readonly name: string
   /** Those that are due. A local read may show mails that are settled. */
   list(wanted: { readonly limit: number; readonly local: boolean }): Promise<MailList>
-  settle(settlement: Settlement): Promise<unknown>
+  recordOutcomes(outcomes: MailOutcomes): Promise<unknown>
 }
 
 export type Contact = Omit<Contact__Output, 'account' | 'signUpEmail' | 'lacksPassword'> & {

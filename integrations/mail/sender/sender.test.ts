@@ -31,7 +31,7 @@ describe('the cost', () => {
   it.each([1, 8])('of %d idle servers is one read a second for each group', async (count) => {
     startServers(count)
     await pass(40.5)
-    expect(world.calls).toEqual({ list: 120, settle: 0, contacts: 0, claim: 0, send: 0 })
+    expect(world.calls).toEqual({ list: 120, recordOutcomes: 0, contacts: 0, claim: 0, send: 0 })
   })
 
   it('of mails for nobody is a few calls for each batch, also without a mail server', async () => {
@@ -41,7 +41,7 @@ describe('the cost', () => {
     startServers(1)
     await pass(4.5)
     expect(world.rows.size).toBe(700)
-    expect(Math.max(world.calls.settle, world.calls.contacts)).toBeLessThan(16)
+    expect(Math.max(world.calls.recordOutcomes, world.calls.contacts)).toBeLessThan(16)
   })
 
   it('of a steady trickle is one claim, which ends afterwards', async () => {

@@ -39,7 +39,7 @@ export class World {
   /** Accounts that have only a pending address. */
   readonly unconfirmed = new Set<number>()
   readonly down = new Set<GroupName>()
-  readonly calls = { list: 0, settle: 0, contacts: 0, claim: 0, send: 0 }
+  readonly calls = { list: 0, recordOutcomes: 0, contacts: 0, claim: 0, send: 0 }
   /** What would be logged. */
   readonly said: string[] = []
   /** Mails that a server began to send while another had the claim. */
@@ -102,7 +102,7 @@ export class World {
     const groupOf = (name: GroupName): MailGroup => ({
       name,
       list: ({ limit }) => call(name, () => this.#list(name, limit)),
-      settle: (settlement) => call(name, () => this.#settle(settlement)),
+      recordOutcomes: (outcomes) => call(name, () => this.#recordOutcomes(outcomes)),
     })
     const ports: Ports = {
       groups: groupNames.map(groupOf),
@@ -140,8 +140,8 @@ export class World {
     return { mails: due.slice(0, limit), count: due.length }
   }
 
-  #settle({ ended, postponed }: Parameters<MailGroup['settle']>[0]): void {
-    this.calls.settle += 1
+  #recordOutcomes({ ended, postponed }: Parameters<MailGroup['recordOutcomes']>[0]): void {
+    this.calls.recordOutcomes += 1
     if (Math.max(ended.length, postponed.length) > 500) throw new RangeError('too many')
     for (const id of ended) this.rows.delete(id)
     for (const { id, delayMs, problem, isExcused } of postponed) {

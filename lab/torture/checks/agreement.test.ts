@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { CartBody, PurchaseBody } from '../../../buyer/api/bodies.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { usd } from '../../../operations/demo/people.ts'
-import { answersAgree, fairPrices, freshSearches, settledInTime } from './agreement.ts'
+import { answersAgree, fairPrices, freshSearches, finishedInTime } from './agreement.ts'
 import type { Outcome } from '../clients/history.ts'
 
 const line = { itemId: '4-1', quantity: 2, price: usd(100), sellerId: 1, name: 'Lamp', refunded: 0 }
@@ -46,9 +46,14 @@ it('finds a purchase that was settled more than 30 s after the last fault', () =
     state,
     at: new Date(atMs).toISOString(),
   })
-  const taken = (openedAtMs: number, settledAtMs: number) =>
-    settledInTime(
-      [{ ...purchase, transitions: [step('pending', openedAtMs), step('completed', settledAtMs)] }],
+  const taken = (openedAtMs: number, finishedAtMs: number) =>
+    finishedInTime(
+      [
+        {
+          ...purchase,
+          transitions: [step('pending', openedAtMs), step('completed', finishedAtMs)],
+        },
+      ],
       100_000,
       30_000,
     )

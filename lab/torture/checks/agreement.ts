@@ -8,7 +8,7 @@ import type { Offer } from '../clients/people.ts'
 import type { PurchaseAttempt, Search } from '../clients/market.ts'
 
 /** P12. Transitions have group time, and so must `calmSinceUnixMs`. */
-export function settledInTime(
+export function finishedInTime(
   purchases: readonly PurchaseBody[],
   calmSinceUnixMs: number,
   settleWithinMs: number,
@@ -102,9 +102,9 @@ export function freshSearches(
  * The last price that was certainly set before the call, and all that may have been set during it.
  */
 function pricesDuring(prices: Offer['prices'], call: Span): number[] {
-  const settled = prices.findLastIndex(({ returnedAtMs }) => returnedAtMs <= call.invokedAtMs)
+  const lastBefore = prices.findLastIndex(({ returnedAtMs }) => returnedAtMs <= call.invokedAtMs)
   const begun = prices.findLastIndex(({ invokedAtMs }) => invokedAtMs <= call.returnedAtMs)
-  return prices.slice(Math.max(0, settled), begun + 1).map(({ amount }) => amount)
+  return prices.slice(Math.max(0, lastBefore), begun + 1).map(({ amount }) => amount)
 }
 
 export function isCompleted({ state }: PurchaseBody): boolean {

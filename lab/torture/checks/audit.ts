@@ -20,7 +20,7 @@ import {
   fairPrices,
   freshSearches,
   isCompleted,
-  settledInTime,
+  finishedInTime,
 } from './agreement.ts'
 import { cashIsInTheBooks } from './bakery.ts'
 import { auditBooks } from './books.ts'
@@ -28,7 +28,7 @@ import { type Check, counted, explained } from './check.ts'
 import { auditConsortium } from './consortium.ts'
 import { answersStay, fairPostage, moneyAddsUp, oneWinsEachRace } from './orders.ts'
 import { keptOf, nobodyIsPaidTwice, readLedgers, sellersHaveEarned } from './payouts.ts'
-import { type ReadReplicas, untilSettled } from './settled.ts'
+import { type ReadReplicas, untilFinished } from './finished.ts'
 import { putUpIsCounted, putUpSql, readOrders, writesAreThere } from './stock.ts'
 import { auditStores } from './stores.ts'
 
@@ -48,9 +48,9 @@ export async function audit(
   { calmSinceUnixMs, settleWithinMs, calls }: AuditOptions,
 ): Promise<{ checks: Check[]; figures: Record<string, number> }> {
   const read: ReadReplicas = (group, sql) => readRows(cluster, group, sql, 'all')
-  const late = await untilSettled(read, settleWithinMs)
+  const late = await untilFinished(read, settleWithinMs)
   await closeTheDay(market.stores, ordersWithinMs + settleWithinMs)
-  late.push(...(await untilSettled(read, settleWithinMs)))
+  late.push(...(await untilFinished(read, settleWithinMs)))
 
   const purchases: PurchaseBody[] = []
   for (const { login, client } of market.shoppers) {
@@ -155,7 +155,7 @@ export async function audit(
     [
       `Purchases end within ${settleWithinMs / 1_000} s after the faults`,
       describe('purchases', 'failed purchases'),
-      [...late, ...settledInTime(all, calmSinceUnixMs, settleWithinMs)],
+      [...late, ...finishedInTime(all, calmSinceUnixMs, settleWithinMs)],
     ],
   ]
   if (replicas)

@@ -10,7 +10,7 @@ import {
 } from '../../../common/ledger/entries.ts'
 import { type ProductsRecords, worthOf } from '../../../db-products/api.ts'
 import type { Differences } from '../difference.ts'
-import { isSettled, termsOfPurchase, unexplainedIn } from '../equation.ts'
+import { isFinished, termsOfPurchase, unexplainedIn } from '../equation.ts'
 import { type Denomination, type PurchaseBooks, shown } from './books.ts'
 
 const wordsFor: Readonly<Record<keyof Amounts, string>> = {
@@ -60,7 +60,7 @@ export function* booksFitOrders(books: PurchaseBooks): Differences {
 }
 
 export function* purchaseIsExplained(books: PurchaseBooks): Differences {
-  if (!isSettled(books)) return
+  if (!isFinished(books)) return
   const terms = termsOfPurchase(books)
   const kept = terms.charged - terms.refunded
   const explained = kept - unexplainedIn(terms)

@@ -101,13 +101,13 @@ export function unneededUpTo(marketplace: string, backups: readonly StoredBackup
 export function isAbandoned(name: string, { latest, own, replaced }: Owned): boolean {
   const isLongAgo = ({ takenAtMs }: StoredBackup): boolean =>
     Math.abs(latest.takenAtMs - takenAtMs) > HOUR_MS
-  const settled = own.find(isLongAgo)
+  const longAgo = own.find(isLongAgo)
   const [backup] = backupsAmong([{ name, sizeBytes: 0 }])
   if (backup?.marketplace === latest.marketplace) {
     return backup.serial <= latest.serial && isLongAgo(backup)
   }
-  if (settled === undefined) return false
+  if (longAgo === undefined) return false
   const serial = serialOfPiece(latest.marketplace, name)
-  if (serial !== undefined) return serial <= settled.serial
+  if (serial !== undefined) return serial <= longAgo.serial
   return replaced.some((id) => backup?.marketplace === id || serialOfPiece(id, name) !== undefined)
 }

@@ -98,7 +98,7 @@ export function findRecorded(
 export async function restartProcess(target: RecordedProcess): Promise<ExitCode> {
   const next = new NextRun(target).begin()
   const { name } = next
-  const remaining = await next.settle()
+  const remaining = await next.untilStable()
   if (next.hasEnded()) return fail(await next.rollBack())
   if (remaining !== undefined) {
     const seconds = restartTimeoutMs / 1_000

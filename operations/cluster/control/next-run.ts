@@ -54,7 +54,7 @@ export class NextRun {
    * Waits until it has stayed up, or has ended. `problems` tells what else must work first. Resolves
    * with the list of what is still wrong after the timeout.
    */
-  async settle(
+  async untilStable(
     timeoutMs = restartTimeoutMs,
     problems: () => Promise<ReadonlyMap<string, string>> = async () => new Map(),
   ): Promise<string | undefined> {
@@ -89,7 +89,7 @@ export class NextRun {
     const advice = 'Correct .env, and restart it.'
     if (!(await takeSettingsBack(this.#before))) return `${ended}\n${advice}`
     const former = new NextRun(this.#before).begin()
-    const isBack = (await former.settle()) === undefined && !former.hasEnded()
+    const isBack = (await former.untilStable()) === undefined && !former.hasEnded()
     const outcome = isBack
       ? 'It runs with its former settings.'
       : 'Its former settings do not help.'

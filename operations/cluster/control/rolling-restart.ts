@@ -216,7 +216,7 @@ async function restart(
     (plan) => plan.name === name && isSameAddress(plan, process),
   )
   const next = new NextRun(target).begin()
-  const notBack = await next.settle(timeoutMs, async () => {
+  const notBack = await next.untilStable(timeoutMs, async () => {
     // A server finishes its requests while the next process takes new ones. Until all earlier ones
     // have ended, one of them may be what answers.
     const isAlone = part.processes().filter((one) => one.name === name).length === 1

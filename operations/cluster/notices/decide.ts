@@ -108,7 +108,7 @@ function untold({ told }: Memory, { notices }: Sight): Notice[] {
 }
 
 /** Whether one of the next looks may find that something has lasted long enough. */
-export function isUnsettled(memory: Memory, counts: Counts, sight: Sight): boolean {
+export function isUndecided(memory: Memory, counts: Counts, sight: Sight): boolean {
   return untold(memory, sight)
     .map((notice) => looksLeft(notice, counts))
     .some((left) => left > 0 && left < LASTING_LOOKS)
@@ -119,7 +119,7 @@ export function dueDigest(memory: Memory, counts: Counts, sight: Sight): Digest 
   if (memory.quietMs > 0 || memory.begun.length > 0) return undefined
   const fresh = untold(memory, sight).filter((notice) => looksLeft(notice, counts) <= 0)
   // A member that has just failed would otherwise miss this mail, and wait for an hour.
-  const patience = isUnsettled(memory, counts, sight) ? LASTING_LOOKS - 1 : 0
+  const patience = isUndecided(memory, counts, sight) ? LASTING_LOOKS - 1 : 0
   if (!fresh.some((notice) => looksLeft(notice, counts) <= -patience)) return undefined
   const told = new Set(memory.told)
   return { fresh, earlier: sight.notices.filter((notice) => told.has(idOf(notice))) }

@@ -12,7 +12,7 @@ import {
   type Counts,
   type Digest,
   dueDigest,
-  isUnsettled,
+  isUndecided,
   type LoggedMail,
   type Memory,
   QUIET_MS,
@@ -87,7 +87,7 @@ export class Notifier {
       await this.#send(digest, turn)
     }
     this.#save()
-    return isUnsettled(this.#memory, counts, sight) ? LOOK_AGAIN_MS : LOOK_EVERY_MS
+    return isUndecided(this.#memory, counts, sight) ? LOOK_AGAIN_MS : LOOK_EVERY_MS
   }
 
   /** A lower uptime means a reboot. How long the machine was off is not known, and not counted. */

@@ -211,11 +211,11 @@ const recoveryTimeoutMs = 60_000
 /** Waits while the server starts or stops. Undefined when there is none in the end. */
 async function waitUntilReady(location: ClusterLocation): Promise<Postmaster | undefined> {
   let found: Postmaster | undefined
-  const isSettled = async () => {
+  const isDecided = async () => {
     found = await findPostmaster(location)
     return found === undefined || found.state === 'ready'
   }
-  await waitFor(isSettled, { timeoutMs: recoveryTimeoutMs })
+  await waitFor(isDecided, { timeoutMs: recoveryTimeoutMs })
   return found?.state === 'ready' ? found : undefined
 }
 

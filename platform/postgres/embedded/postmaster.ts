@@ -200,11 +200,11 @@ export async function startPostmaster(
     const found = await readPidFile(location)
     return found?.pid === child.pid && found?.state === 'ready'
   }
-  const settled = await waitFor(async () => ended !== undefined || (await isReady()), {
+  const isInTime = await waitFor(async () => ended !== undefined || (await isReady()), {
     timeoutMs: startTimeoutMs,
     pollMs: 15,
   })
-  if (ended === undefined && settled && child.pid !== undefined) {
+  if (ended === undefined && isInTime && child.pid !== undefined) {
     return { pid: child.pid, socketDir, state: 'ready' }
   }
   const wholeLog = await readFile(postgresLogPath(location)).catch(() => Buffer.alloc(0))

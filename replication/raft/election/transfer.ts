@@ -67,7 +67,7 @@ export function abandonTransfer(raft: Raft, leader: Leader, message: string): vo
 }
 
 /** Called at the former leader when it hears who leads now. */
-export function settleHandover(raft: Raft, leader: MemberId): void {
+export function finishHandover(raft: Raft, leader: MemberId): void {
   const { handover } = raft
   if (handover === undefined) return
   const { to } = handover

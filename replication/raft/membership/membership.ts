@@ -232,7 +232,7 @@ export function syncProgress(raft: Raft, leader: Leader): void {
 }
 
 /** Called for each Ready. Finishes a change once its configuration is committed. */
-export function settleConfiguration(raft: Raft): void {
+export function finishConfiguration(raft: Raft): void {
   const { role } = raft
   if (role.kind !== 'leader' || isChanging(raft)) return
   if (role.change !== undefined) {

@@ -130,7 +130,7 @@ export function tickChange(node: Node, { peers, view }: ViewState): void {
 }
 
 /** Ends this member's change as soon as its outcome is known. */
-export function settleChange(node: Node): void {
+export function finishChange(node: Node): void {
   const { change, delivery, hardState, state, writes } = node
   if (change === undefined) return
   const { configuration } = hardState

@@ -17,7 +17,7 @@ export class Writes {
   }
 
   /** No write is in progress, and none is due except for entries. */
-  get isSettled(): boolean {
+  get isIdle(): boolean {
     return !this.isBusy && !this.#isHardStateDue && this.#truncateFrom === undefined
   }
 
@@ -41,7 +41,7 @@ export class Writes {
 
   /** Calls back when everything that is in memory now is durable. At once if it is. */
   whenDurable(then: () => void): void {
-    if (this.isSettled) then()
+    if (this.isIdle) then()
     else if (this.#isHardStateDue || this.#truncateFrom !== undefined) this.#waiting.push(then)
     else this.#inProgress?.push(then)
   }

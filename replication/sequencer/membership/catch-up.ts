@@ -51,7 +51,7 @@ export function catchUpOf({ state }: Node): CatchUp | undefined {
 export function advanceCatchUp(node: Node): void {
   const { log, writes } = node
   const catchUp = catchUpOf(node)
-  if (catchUp?.stage.kind === 'planning' && writes.isSettled) plan(node, catchUp)
+  if (catchUp?.stage.kind === 'planning' && writes.isIdle) plan(node, catchUp)
   if (catchUp?.stage.kind !== 'fetching') return
   const isComplete = log.receivedUpTo >= catchUp.target.end
   if (isComplete && !writes.isBusy) finishCatchUp(catchUp)

@@ -76,7 +76,7 @@ export function tickRebuild(node: Node, rebuild: Rebuild): void {
   const stage = rebuild.catchUp?.stage.kind
   // The driver fetches the snapshot, and repeats failed attempts.
   if (stage === 'transferring') extendRebuildDeadline(node, rebuild)
-  if (now >= rebuild.deadlineTick && writes.isSettled && stage !== 'done') beginRound(node, rebuild)
+  if (now >= rebuild.deadlineTick && writes.isIdle && stage !== 'done') beginRound(node, rebuild)
   else if (rebuild.catchUp === undefined && now >= rebuild.nextAskTick) ask(node, rebuild)
 }
 

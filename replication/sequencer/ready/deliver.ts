@@ -1,7 +1,7 @@
 /** What a member hands to its driver: stable entries, and the peers of the epoch that they begin. */
 import type { Member } from '../../../common/host-port.ts'
 import type { Delivered } from '../../protocol.ts'
-import { settleChange } from '../epochs/changes.ts'
+import { finishChange } from '../epochs/changes.ts'
 import { learnConfiguration } from '../epochs/epoch.ts'
 import type { Node } from '../node.ts'
 import { higher, lower } from '../view.ts'
@@ -23,7 +23,7 @@ export function takeDelivered(node: Node): readonly Delivered[] {
 export function followLog(node: Node): void {
   const { configuration } = node.delivery
   if (configuration !== undefined) learnConfiguration(node, configuration)
-  settleChange(node)
+  finishChange(node)
 }
 
 export function takePeers(node: Node): readonly Member[] | undefined {

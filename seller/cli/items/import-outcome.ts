@@ -65,9 +65,9 @@ function saySummary(outcome: Outcome, circumstances: Circumstances): void {
   const differences = differencesOf(outcome)
   if (differences.length > 0) sayHeading(update ? 'Updates' : 'Differences, not taken over')
   for (const finding of differences) sayFinding(finding, '  ')
-  const settled = ofStock.filter(({ isOpen }) => !isOpen)
-  if (settled.length > 0) sayHeading('Stock')
-  for (const one of settled) sayStock(one, circumstances)
+  const resolved = ofStock.filter(({ isOpen }) => !isOpen)
+  if (resolved.length > 0) sayHeading('Stock')
+  for (const one of resolved) sayStock(one, circumstances)
   sayHeading('Details')
   for (const { title, findings } of detailsOf(outcome)) {
     say(`  ${title}`)

@@ -62,8 +62,8 @@ function stands(
   if (confirms === undefined) return true
   if (price === undefined) return false
   // The seller has accepted this price before.
-  const isSettled = !isNew(item) && price === item?.price.amount
-  return !isSettled && !confirmed.includes(confirms)
+  const isUnchanged = !isNew(item) && price === item?.price.amount
+  return !isUnchanged && !confirmed.includes(confirms)
 }
 
 function isJump({ price }: Update, item: OwnItem | undefined): boolean {

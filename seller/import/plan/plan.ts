@@ -47,7 +47,7 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
   }
   planUpdates(file.updates, own, context.options, plan)
   const open = { ...file, notes: answers.withoutAnswered(file.notes, file.items, matches) }
-  const ofFile = withoutSettled(notesOfFile(open, plan, context.options), lineOf, plan)
+  const ofFile = withoutResolved(notesOfFile(open, plan, context.options), lineOf, plan)
   const notes = [...ofFile, ...plan.notes, ...stillOnSale(file, own, lineOf)]
   return { ...plan, notes, gaps: answers.gapsOf(file.items, matches, plan) }
 }
@@ -69,7 +69,7 @@ function stillOnSale(
 }
 
 /** A seller need not decide about uncounted stock again after giving the item some. */
-function withoutSettled(notes: Note[], lineOf: ReadonlyMap<OwnItem, Line>, plan: Plan): Note[] {
+function withoutResolved(notes: Note[], lineOf: ReadonlyMap<OwnItem, Line>, plan: Plan): Note[] {
   const stocked = new Set(
     [...lineOf].flatMap(([item, { line }]) => (item.warehouse > 0 ? line : [])),
   )

@@ -2,7 +2,7 @@
 import { createPaymentWatch } from '../../../purchases/hosted/watch.ts'
 import { startRecovery } from '../../../purchases/recovery.ts'
 import { purchaseIn } from '../../../purchases/groups/records.ts'
-import { settle } from '../../../purchases/request/settle.ts'
+import { finishPurchase } from '../../../purchases/request/finish.ts'
 import { ANSWER_WITHIN_MS, CLAIM_SECONDS, DRIVE_WITHIN_MS } from '../../../purchases/timing.ts'
 import { Turns } from '../../../purchases/request/turns.ts'
 import { AppError, isRetryable } from '../../../common/errors.ts'
@@ -56,7 +56,7 @@ export async function buy(
         ? customers.openHostedPurchase({ ...opening, ...page, unitsMax: hosted.unitsMax }, by)
         : customers.openPurchase({ ...opening, cardLast4: '4242', cardTag: '4242aa' }, by)
     }
-    const settled = await settle({
+    const finished = await finishPurchase({
       purchase: purchaseIn(await open()),
       claimedBy,
       card: hosted || isAtPickup ? undefined : card,
@@ -65,8 +65,8 @@ export async function buy(
       report: () => undefined,
       deadline: { atUnixMs: server.nowMs() + DRIVE_WITHIN_MS, requestId: claimedBy },
     })
-    if (settled?.state === 'queued') void server.sleep(busyForMs ?? 0).then(() => turns.notice())
-    if (settled) told.push({ purchaseId, code: settled.failure?.code ?? settled.state })
+    if (finished?.state === 'queued') void server.sleep(busyForMs ?? 0).then(() => turns.notice())
+    if (finished) told.push({ purchaseId, code: finished.failure?.code ?? finished.state })
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     // The purchase was not opened, or it is not known whether it was.

@@ -72,8 +72,8 @@ async function openStore({ isUnreadable = false, answerWithinMs = 300 } = {}) {
 
 function gate(): { promise: Promise<void>; resolve: () => void } {
   let resolve = (): void => undefined
-  const promise = new Promise<void>((settle) => {
-    resolve = settle
+  const promise = new Promise<void>((finishPurchase) => {
+    resolve = finishPurchase
   })
   return { promise, resolve }
 }

@@ -31,7 +31,7 @@ import { type Told, verdict } from './verdict.ts'
 import { createWorld, faultsUntilMs, type World } from './world.ts'
 
 /** The last delayed message has arrived by then, and the 30 s of rule P12 have passed. */
-const allSettledByMs = faultsUntilMs + LATEST_MS + 30_000
+const allFinishedByMs = faultsUntilMs + LATEST_MS + 30_000
 
 export type Run = {
   readonly problems: readonly string[]
@@ -104,9 +104,9 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
   const storesMs = scenario.stores ? 2 * closingTimeMs : 0
   const ordersMs = people ? 90_000 : 0
   const hostedMs = scenario.hosted ? 60_000 : 0
-  const untilMs = options.untilMs ?? allSettledByMs + reviewMs + storesMs + ordersMs + hostedMs
+  const untilMs = options.untilMs ?? allFinishedByMs + reviewMs + storesMs + ordersMs + hostedMs
   planRepairs(world)
-  await untilSettled(world, () => people?.areDone !== false && counter?.isDone !== false, untilMs)
+  await untilFinished(world, () => people?.areDone !== false && counter?.isDone !== false, untilMs)
   return await resultOf(world, told)
 }
 
@@ -150,7 +150,7 @@ function planRepairs({ payers, network: { time }, customers }: World): void {
 }
 
 /** Runs up to `untilMs`, or until all purchases have ended and no message can change anything. */
-async function untilSettled(world: World, arePeopleDone: () => boolean, untilMs: number) {
+async function untilFinished(world: World, arePeopleDone: () => boolean, untilMs: number) {
   const { scenario, owners } = world
   const { time } = world.network
   const isCalm =

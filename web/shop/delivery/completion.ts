@@ -17,7 +17,7 @@ export function useCompletion({ delivery }: CartBody, delivering: Delivering): D
   const incomplete = { ...address, contact, replaces: addressId }
   return {
     ...delivering,
-    isSettled: false,
+    isFinal: false,
     written: written ?? (closedId === addressId ? undefined : incomplete),
     write(draft) {
       setClosedId(addressId)

@@ -49,7 +49,7 @@ export function useDelivery(seen: CartBody) {
     isBusy: action.isBusy,
     error: action.error,
     /** Only now may the card be asked for. */
-    isSettled: isDeliverable(seen) && !isWriting,
+    isFinal: isDeliverable(seen) && !isWriting,
     shipTo: (to: DeliveryRequest) =>
       action.run(async () => {
         await deliver({ ...to, pickup: storesOf(sellers) })

@@ -41,14 +41,14 @@ export function useParams(path: string): [SearchParams, ChangeParams] {
 const pauseMs = (): number => (slackMsOf(lineTimes()) > 0 ? 500 : 120)
 
 /** `value`, once it has stayed the same for a moment. So not every key that is pressed is a search. */
-export function useSettled(value: string): string {
-  const [settled, setSettled] = useState(value)
+export function useDebounced(value: string): string {
+  const [debounced, setDebounced] = useState(value)
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), pauseMs())
+    const timer = setTimeout(() => setDebounced(value), pauseMs())
     return () => clearTimeout(timer)
   }, [value])
   // Back has not been typed.
-  return hasReturned() ? value : settled
+  return hasReturned() ? value : debounced
 }
 
 /** Leaves out what cannot be meant. The fields say why. */

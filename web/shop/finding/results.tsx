@@ -9,7 +9,7 @@ import { counted } from '../../kit/words.ts'
 import { buyer, session } from '../buyer.ts'
 import { browse, useCatalog } from '../catalog.ts'
 import { Tiles } from '../items.tsx'
-import { useSettled } from './params.ts'
+import { useDebounced } from './params.ts'
 
 export type Found = Awaited<ReturnType<typeof buyer.search>>
 
@@ -23,9 +23,9 @@ export function nextPage<Entry>(next: string): Promise<PageBody<Entry>> {
 }
 
 export function useResults(query: SearchQuery): Loading<Found> {
-  const settled = useSettled(JSON.stringify(query))
-  const found = useCatalog(settled, () => findItems(JSON.parse(settled)))
-  return keptForBack(`items ${settled}`, found)
+  const debounced = useDebounced(JSON.stringify(query))
+  const found = useCatalog(debounced, () => findItems(JSON.parse(debounced)))
+  return keptForBack(`items ${debounced}`, found)
 }
 
 type Props = {

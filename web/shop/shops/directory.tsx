@@ -7,7 +7,7 @@ import { Heading } from '../../kit/frame.tsx'
 import { keptForBack, Paged } from '../../kit/loading.tsx'
 import { buyer } from '../buyer.ts'
 import { browse, useCatalog } from '../catalog.ts'
-import { useParams, useSettled } from '../finding/params.ts'
+import { useParams, useDebounced } from '../finding/params.ts'
 import { nextPage } from '../finding/results.tsx'
 import { ShopCards } from './card.tsx'
 
@@ -19,7 +19,7 @@ async function withShops(page: PageBody<ShopBody>): Promise<PageBody<ShopBody>> 
 
 export function DirectoryPage() {
   const [{ q = '' }, change] = useParams('/shops')
-  const keyword = useSettled(q.trim())
+  const keyword = useDebounced(q.trim())
   const found = useCatalog(keyword, () =>
     browse((options) => buyer.shops({ ...(keyword && { keyword }), limit: 48 }, options)).then(
       withShops,

@@ -4,7 +4,7 @@ import { createPaymentWatch } from '../../../../purchases/hosted/watch.ts'
 import { startRecovery } from '../../../../purchases/recovery.ts'
 import { openRefundOf } from '../../../../purchases/drive-refund.ts'
 import { purchaseIn } from '../../../../purchases/groups/records.ts'
-import { settle } from '../../../../purchases/request/settle.ts'
+import { finishPurchase } from '../../../../purchases/request/finish.ts'
 import { CLAIM_SECONDS, DRIVE_WITHIN_MS } from '../../../../purchases/timing.ts'
 import type { ItemId } from '../../../../common/ids.ts'
 import { allOf } from '../../../../common/ledger/entries.ts'
@@ -29,7 +29,7 @@ import {
   checkLimit,
   checkMoney,
   checkStatement,
-  isSettled,
+  isFinished,
   itemAt,
   rowsOf,
   snapshotOf,
@@ -38,7 +38,7 @@ import { beginMs, World } from './world.ts'
 
 const setUpAtMs = beginMs - 1_000
 const faultsUntilMs = beginMs + 20_000
-const allSettledByMs = faultsUntilMs + LATEST_MS + 40_000
+const allFinishedByMs = faultsUntilMs + LATEST_MS + 40_000
 const dayMs = 86_400_000
 
 export type Run = {
@@ -83,8 +83,8 @@ export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
 
   await until(beginMs + (scenario.mishapRate > 0 ? faultsUntilMs + LATEST_MS - beginMs : 6_000))
   while (done.length < people.length) await until(time.nowMs() + 2_000)
-  const byMs = Math.max(allSettledByMs, time.nowMs() + (people.length > 0 ? 120_000 : 0))
-  while (!isSettled(world) && time.nowMs() < byMs) await until(time.nowMs() + 2_000)
+  const byMs = Math.max(allFinishedByMs, time.nowMs() + (people.length > 0 ? 120_000 : 0))
+  while (!isFinished(world) && time.nowMs() < byMs) await until(time.nowMs() + 2_000)
   stopping.abort()
   world.killer.isAtWork = false
   world.network.faults = { mishapRate: 0, outages: [], untilMs: 0 }
@@ -252,12 +252,12 @@ async function buy(world: World, server: ModelServer, { index, cart, tookMs }: B
     : customers.openPurchase({ ...opening, cardLast4: '4242' }, { deadline }))
   const permit = { queue: undefined, end: () => undefined }
   const work = { purchase: purchaseIn(reply), claimedBy: server.name, permit, ports, deadline }
-  const settled = await settle({
+  const finished = await finishPurchase({
     ...work,
     card: ports.hosted ? undefined : card,
     report: () => undefined,
   })
-  if (settled && !isOpen(settled.state)) tookMs[index] ??= server.nowMs() - startedAtMs
+  if (finished && !isOpen(finished.state)) tookMs[index] ??= server.nowMs() - startedAtMs
 }
 
 /** Somebody has recorded all messages, and sends them again: backwards, now and a day later. */

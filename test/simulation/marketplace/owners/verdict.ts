@@ -101,7 +101,7 @@ export function checkLimit(world: World, name: Name): void {
   }
 }
 
-export function isSettled({ markets }: World): boolean {
+export function isFinished({ markets }: World): boolean {
   return Object.values(markets).every(
     (market) =>
       market.customers.tables.all(purchases).every(({ state }) => !isOpen(state)) &&
@@ -118,7 +118,7 @@ const isAtRest = ({ is_due, untold_to, state, sharing }: SellerOrderRow): boolea
 
 export function checkEnd(world: World): void {
   const expect = (holds: boolean, problem: string): void => void (holds || world.complain(problem))
-  expect(isSettled(world), 'U5: something is not settled')
+  expect(isFinished(world), 'U5: something is not settled')
   for (const [place, owned] of owners.entries()) {
     const market = world.markets[owned.market]
     const { serial, quantity, held } = itemAt(market, owned) as ItemRow

@@ -2,7 +2,7 @@
 import { reservations } from '../../../../purchases/groups/owners.ts'
 import type { Ports } from '../../../../purchases/ports.ts'
 import { purchaseIn, purchaseRecords } from '../../../../purchases/groups/records.ts'
-import { settle } from '../../../../purchases/request/settle.ts'
+import { finishPurchase } from '../../../../purchases/request/finish.ts'
 import { CLAIM_SECONDS } from '../../../../purchases/timing.ts'
 import type { Deadline } from '../../../../common/deadline.ts'
 import type { Outcome } from '../../../../common/errors.ts'
@@ -151,7 +151,7 @@ export function shownOrder({ products }: Market): Order__Output | undefined {
   return row && orderMessage(asDecided({ ...row, parts: [], group_version }), currency.currency)
 }
 
-export function isSettled({ customers, products }: Market): boolean {
+export function isFinished({ customers, products }: Market): boolean {
   return (
     products.tables.all(sellerOrders).every(({ is_due }) => !is_due) &&
     customers.tables.all(refunds).every(({ state }) => !isRefundOpen(state))
@@ -207,7 +207,7 @@ export async function buy(market: Market, sale: Sale, server: ModelServer): Prom
   await client.acceptCartPrices({ ...write('accept'), prices: [], postage }, { deadline })
   const claim = { purchaseId, claimedBy: server.name, claimSeconds: CLAIM_SECONDS }
   const opening = { ...write('open'), ...claim, cardLast4: '4242', cardTag: '4242aa' }
-  await settle({
+  await finishPurchase({
     purchase: purchaseIn(await client.openPurchase(opening, { deadline })),
     claimedBy: server.name,
     card,

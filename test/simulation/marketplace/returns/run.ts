@@ -7,7 +7,7 @@ import type { PlantedBug } from '../bugs.ts'
 import { type Faults, LATEST_MS, ModelServer } from '../network.ts'
 import { VirtualTime } from '../virtual-time.ts'
 import { type Door, type Doors, send } from './doors.ts'
-import { buy, createMarket, isSettled, type Market } from './market.ts'
+import { buy, createMarket, isFinished, type Market } from './market.ts'
 import type { Deed, Verb } from './model/deeds.ts'
 import { sum } from './model/sums.ts'
 import { Referee } from './referee.ts'
@@ -89,7 +89,7 @@ export async function run(story: Story, bug?: Bug) {
 
   async function untilQuiet(): Promise<void> {
     await until(() => ended === begun, 'a request is never answered')
-    await until(() => isSettled(market), 'R3: a refund never ends')
+    await until(() => isFinished(market), 'R3: a refund never ends')
   }
 
   async function playAll(steps: readonly Step[]): Promise<void> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { untilSettled } from './settled.ts'
+import { untilFinished } from './finished.ts'
 
 /** Takes the group that has the open refund at each read. Two of its replicas return the row. */
 function showing(...groups: string[]) {
@@ -15,15 +15,15 @@ it.each([
   ['products', 'products', 'products'],
   ['products', 'customers', 'customers'],
 ])('reports a refund once as it moves from %s to %s to %s', async (...groups) => {
-  expect(await untilSettled(showing(...groups), 0)).toEqual(['after 0 ms, r1 is open'])
+  expect(await untilFinished(showing(...groups), 0)).toEqual(['after 0 ms, r1 is open'])
 })
 
 it('ends when the refund has ended', async () => {
-  expect(await untilSettled(showing('products', 'products'), 60_000)).toEqual([])
+  expect(await untilFinished(showing('products', 'products'), 60_000)).toEqual([])
 })
 
 it('does not take a database that cannot be read for an empty one', async () => {
-  expect(await untilSettled(() => Promise.reject(new Error('down')), 0)).toEqual([
+  expect(await untilFinished(() => Promise.reject(new Error('down')), 0)).toEqual([
     'after 0 ms, the database cannot be read',
   ])
 })

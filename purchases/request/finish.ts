@@ -23,7 +23,7 @@ const GET_TIMEOUT_MS = 4_000
 /** By then a claim may have expired, because group time moves in steps. The group decides. */
 const MAY_HAVE_EXPIRED_MS = (CLAIM_SECONDS * 1_000) / 2
 
-export type SettleOptions = {
+export type FinishOptions = {
   /** As it was when it was opened. */
   readonly purchase: Purchase
   /** Names this request as the holder of a claim. */
@@ -43,7 +43,7 @@ export type SettleOptions = {
  * Returns the purchase once it has ended, or waits for its turn, its payment or a review. Undefined when
  * `deadline` passes first (then recovery settles it). Throws only when there is a bug.
  */
-export async function settle(options: SettleOptions): Promise<Purchase | undefined> {
+export async function finishPurchase(options: FinishOptions): Promise<Purchase | undefined> {
   const { purchase, claimedBy, deadline } = options
   const { clock } = options.ports
   // A repeated request gets the purchase as the first one opened it, with the first one's claim.
@@ -55,8 +55,8 @@ export async function settle(options: SettleOptions): Promise<Purchase | undefin
   const idleMsOf = idleTimer(options)
   for (;;) {
     if (claimed !== undefined) {
-      const settled = await driveOrReport(claimed, options)
-      if (settled !== undefined) return settled
+      const finished = await driveOrReport(claimed, options)
+      if (finished !== undefined) return finished
       claimed = undefined
     }
     options.permit.end()
@@ -83,7 +83,7 @@ export async function settle(options: SettleOptions): Promise<Purchase | undefin
 /** Undefined when the claim was lost, or when retrying did not help before the deadline. */
 async function driveOrReport(
   purchase: Purchase,
-  options: SettleOptions,
+  options: FinishOptions,
 ): Promise<Purchase | undefined> {
   const { permit } = options
   // Also after a takeover, or a repeat would pass the queue. 0.1.0 has stored no facts.
@@ -103,7 +103,7 @@ async function getCurrent({
   ports,
   deadline,
   onOutage,
-}: SettleOptions): Promise<Purchase | undefined> {
+}: FinishOptions): Promise<Purchase | undefined> {
   const atUnixMs = Math.min(ports.clock.nowMs() + GET_TIMEOUT_MS, deadline.atUnixMs)
   try {
     return await ports.records.get(purchase.id, { ...deadline, atUnixMs })
@@ -115,7 +115,7 @@ async function getCurrent({
 }
 
 /** A repeat may bring another card. Only the card that the purchase was opened with may pay. */
-function mayPay({ checkout, cardLast4 }: Purchase, { card }: SettleOptions): boolean {
+function mayPay({ checkout, cardLast4 }: Purchase, { card }: FinishOptions): boolean {
   return checkout !== undefined || card?.number.endsWith(cardLast4) === true
 }
 
@@ -123,7 +123,7 @@ function mayPay({ checkout, cardLast4 }: Purchase, { card }: SettleOptions): boo
  * Returns a function that tells for how long a purchase has not changed. It measures the time that
  * has passed here, so no two machines' clocks are compared.
  */
-function idleTimer({ ports }: SettleOptions): (purchase: Purchase) => number {
+function idleTimer({ ports }: FinishOptions): (purchase: Purchase) => number {
   let lastSeen = ''
   let sinceMs = 0
   return (purchase) => {
@@ -140,7 +140,7 @@ function idleTimer({ ports }: SettleOptions): (purchase: Purchase) => number {
 async function takeOver(
   { id, claim }: Purchase,
   isEarly: boolean,
-  { ports, claimedBy, deadline }: SettleOptions,
+  { ports, claimedBy, deadline }: FinishOptions,
 ): Promise<Purchase | undefined> {
   try {
     const request = { purchaseId: id, expected: claim, claimedBy, isEarly }

@@ -18,7 +18,7 @@ const openSql: Readonly<Record<DatabaseGroup, string>> = {
 }
 
 /** P12. It reads the databases, because a request of a client could help a purchase along. */
-export async function untilSettled(read: ReadReplicas, settleWithinMs: number): Promise<string[]> {
+export async function untilFinished(read: ReadReplicas, settleWithinMs: number): Promise<string[]> {
   for (const giveUpAtMs = performance.now() + settleWithinMs; ; await sleep(pollMs)) {
     const open = await readOpen(read).catch(() => ['the database cannot be read'])
     if (open.length > 0 && performance.now() < giveUpAtMs) continue

@@ -53,8 +53,8 @@ async function inquire(home: Home, link: Link, books: Books, trade: Trade): Prom
   const { reply, evidence } = await link.ask({ method: 'POST', path, body, reply: inquiryAnswer })
   if (reply.outcome === 'open') return
   const toldUnits = fewer.reduce((sum, { cancelled }) => sum + cancelled, 0)
-  const settled = { partner, purchaseId, evidence, outcome: reply.outcome, toldUnits }
-  await books.write('settleHold', settled, deadlineOf(home))
+  const ending = { partner, purchaseId, evidence, outcome: reply.outcome, toldUnits }
+  await books.write('settleHold', ending, deadlineOf(home))
 }
 
 async function refund(home: Home, trade: Trade, openRefund: OpenRefund): Promise<void> {
@@ -91,7 +91,7 @@ const PAUSE_MS = 2_000
 /** After this many failures in a row, the partner is left alone until the next round. */
 const FAILURES_MAX = 3
 
-export type Settling = {
+export type EndingOptions = {
   readonly openRefund: OpenRefund
   readonly signal: AbortSignal
   /** Whether it is this server's job at the moment. */
@@ -101,7 +101,7 @@ export type Settling = {
 /** Does the work every few seconds, while this server is in charge. */
 export async function repeatedly(
   { clock }: Home,
-  options: Pick<Settling, 'signal' | 'isInCharge'>,
+  options: Pick<EndingOptions, 'signal' | 'isInCharge'>,
   work: () => Promise<unknown>,
 ): Promise<void> {
   while (!options.signal.aborted) {
@@ -128,11 +128,11 @@ async function* dueExchanges(place: Place, books: Books, link: Link): AsyncGener
 }
 
 /** Goes through all that is due in one group, round after round. What fails stays due. */
-export async function keepSettling(
+export async function keepEndingTrades(
   place: Place,
   link: Link,
   books: Books,
-  options: Settling,
+  options: EndingOptions,
 ): Promise<void> {
   const { home } = place
   const { name: partner } = link.partner
