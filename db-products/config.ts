@@ -9,7 +9,7 @@ import {
 import type { ProcessConfig } from '../platform/config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { currencyConfig } from '../platform/currency-config.ts'
-import type { BucketConfig } from '../platform/object-store/s3-client.ts'
+import type { BucketConfig } from '../platform/s3/s3-client.ts'
 import {
   localMembers,
   raftConfig,

@@ -1,7 +1,7 @@
 /** A replica of the products group: its state machine, its protocol (Raft), and its service. */
 import type { Member } from '../common/host-port.ts'
 import { productGroupName } from '../common/product-groups.ts'
-import { openBucket } from '../platform/object-store/bucket.ts'
+import { openBucket } from '../platform/s3/bucket.ts'
 import type { Stamped } from '../replication/identity/stamp.ts'
 import type { RaftMessage } from '../replication/raft/types.ts'
 import type { ReplicaPlan } from '../replication/replica/plan.ts'

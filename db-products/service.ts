@@ -1,6 +1,6 @@
 /** The three gRPC services of a replica, made of the declared calls. */
 import { productGroupName, slotStart } from '../common/product-groups.ts'
-import type { Bucket } from '../platform/object-store/bucket.ts'
+import type { Bucket } from '../platform/s3/bucket.ts'
 import { CostlyCalls } from '../replication/replica/costly-calls.ts'
 import { serviceOf } from '../replication/replica/handlers.ts'
 import type { ReplicaService, ServiceContext } from '../replication/replica/plan.ts'
@@ -9,7 +9,7 @@ import { consortiumCalls, portalCalls, productsCalls, type ProductsCommand } fro
 import { consortiumDefinition } from './groups/books.ts'
 import type { Context } from './declare.ts'
 import { SellerIndexes } from './browsing/finding/seller-indexes.ts'
-import { PictureStore } from './pictures/store.ts'
+import { PictureStorage } from './pictures/storage.ts'
 import { IndexFollower } from './search/follower.ts'
 
 export function productsService(
@@ -31,7 +31,7 @@ export function productsService(
     isPublic,
     follower,
     sellerIndexes: new SellerIndexes(),
-    pictures: new PictureStore(replica, { bucket, groupName, costlyReads }),
+    pictures: new PictureStorage(replica, { bucket, groupName, costlyReads }),
     groupTimeMs: () => replica.dateMs(),
   }
   const serving = { replica, context, costlyReads }

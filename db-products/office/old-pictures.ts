@@ -17,7 +17,7 @@ import * as field from '../fields.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { seriesCounter } from '../ledger/restored.ts'
 import { replacePicture } from '../pictures/calls.ts'
-import type { WithPictures } from '../pictures/store.ts'
+import type { WithPictures } from '../pictures/storage.ts'
 
 const { command, query } = declarersWith<WithPictures>()
 

@@ -16,7 +16,7 @@ import { declarersWith } from '../declare.ts'
 import { pictureHash } from '../fields.ts'
 import { generationPattern, type ObjectName, theOne } from './generations.ts'
 import { ageHistory, moveCounter, UNSTAMPED, uploadCounter } from './history.ts'
-import { sha256, type WithPictures } from './store.ts'
+import { sha256, type WithPictures } from './storage.ts'
 import { pictureGeneration, pictureObjects } from './tables.ts'
 
 const LISTED_AT_ONCE = 1_000

@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { type Outcome, succeed } from '../../common/errors.ts'
 import { pictureTypes } from '../../common/pictures.ts'
-import { storeError, storeTimeout } from '../../platform/object-store/bucket.ts'
+import { bucketError, bucketTimeout } from '../../platform/s3/bucket.ts'
 import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { RowOf, TableSession } from '../../platform/postgres/tables/tables.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
@@ -22,7 +22,7 @@ import {
 } from './generations.ts'
 import { noteMove } from './history.ts'
 import { announceRestore, pruneSome } from './prune.ts'
-import { newOwner, sha256, type WithPictures } from './store.ts'
+import { newOwner, sha256, type WithPictures } from './storage.ts'
 import { pictureObjects, pictures, pictureUses, releasedObjects } from './tables.ts'
 
 /** The most objects that one call writes, reads or deletes. It does so at the same time. */
@@ -105,7 +105,7 @@ const STEP_MAX_MS = 2_500
 async function inTime<Result>(work: Promise<Result>): Promise<Result> {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(() => reject(storeTimeout('The object store is too slow')), STEP_MAX_MS)
+    timer = setTimeout(() => reject(bucketTimeout('The object store is too slow')), STEP_MAX_MS)
   })
   return await Promise.race([work, late]).finally(() => clearTimeout(timer))
 }
@@ -125,17 +125,17 @@ async function pageOf<Row extends { readonly hash: string }>(
 async function copyPictures(
   request: z.output<typeof copying>,
   source: ReadSource,
-  { pictures: store }: WithPictures,
+  { pictures: storage }: WithPictures,
 ) {
-  const { bucket } = store
+  const { bucket } = storage
   const { rows, nextCursor } = await pageOf<RowOf<typeof pictures>>('pictures', request, source)
   const sound = rows.filter(({ hash, bytes }) => sha256(bytes) === hash)
   const copies = sound.map(async ({ hash, type, bytes }) => {
     const name = { hash, generation: request.generation }
-    await bucket.put(store.keyOf(name), Buffer.from(bytes))
-    const found = await store.read(name)
+    await bucket.put(storage.keyOf(name), Buffer.from(bytes))
+    const found = await storage.read(name)
     if (typeof found !== 'string') return { hash, type }
-    throw storeError(`The object ${store.keyOf(name)} is ${found} right after it was written`)
+    throw bucketError(`The object ${storage.keyOf(name)} is ${found} right after it was written`)
   })
   const damaged = rows.filter((row) => !sound.includes(row)).map(({ hash }) => hash)
   return { pictures: await Promise.all(copies), damaged, nextCursor }
@@ -163,16 +163,16 @@ async function movePictures(
 async function checkPictures(
   request: z.output<typeof checking>,
   source: ReadSource,
-  { pictures: store }: WithPictures,
+  { pictures }: WithPictures,
 ) {
   const { rows, nextCursor } = await pageOf<ObjectName>('picture_objects', request, source)
   const checks = rows.map(async (name) => {
-    const key = store.keyOf(name)
-    const found = request.isQuick ? await store.bucket.read(key, 1) : await store.read(name)
+    const key = pictures.keyOf(name)
+    const found = request.isQuick ? await pictures.bucket.read(key, 1) : await pictures.read(name)
     return Buffer.isBuffer(found) ? [] : [{ hash: name.hash, key, problem: found ?? 'missing' }]
   })
   // Each restore ends with this check.
-  const announcing = request.cursor === '' && rows.length > 0 && announceRestore(store, source)
+  const announcing = request.cursor === '' && rows.length > 0 && announceRestore(pictures, source)
   const [lost] = await Promise.all([Promise.all(checks), announcing])
   return { pictures: rows.length, lost: lost.flat(), nextCursor }
 }

@@ -18,7 +18,7 @@ import { edited, findItem, prefetchItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { estimateChanges } from '../items/weights.ts'
 import type { ProductGroup } from '../route.ts'
-import { sha256, type WithPictures } from './store.ts'
+import { sha256, type WithPictures } from './storage.ts'
 import {
   exchangePictures,
   type NewPicture,

@@ -2,7 +2,7 @@
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { Context } from '../declare.ts'
 import { opened, standingOf, theOne } from './generations.ts'
-import type { PictureStore, WithPictures } from './store.ts'
+import type { PictureStorage, WithPictures } from './storage.ts'
 import { pictureGeneration, pictureObjects, releasedObjects } from './tables.ts'
 
 type Pruning = {
@@ -21,7 +21,7 @@ const DAY_MS = 86_400_000
 export async function pruneSome(
   { cursor, limit, unusedDays, isDryRun, takesOver }: Pruning,
   source: ReadSource,
-  { pictures: store, groupTimeMs }: Context & WithPictures,
+  { pictures, groupTimeMs }: Context & WithPictures,
 ) {
   const unusedSinceMs = Math.max(0, groupTimeMs() - unusedDays * DAY_MS)
   // The order of these reads matters: once its generation has ended, an object only goes from the
@@ -29,21 +29,21 @@ export async function pruneSome(
   const [stored] = await findRows(source, pictureGeneration, [theOne])
   const row = isDryRun ? opened(stored, { owner: '', raises: true, takesOver }) : stored
   const [listed, isShared] = await Promise.all([
-    store.bucket.list(store.prefix, cursor, LISTED_AT_ONCE),
-    isSharedWithRestored(store, stored?.owner, { isDryRun, takesOver }),
+    pictures.bucket.list(pictures.prefix, cursor, LISTED_AT_ONCE),
+    isSharedWithRestored(pictures, stored?.owner, { isDryRun, takesOver }),
   ])
-  const names = listed.flatMap(({ key }) => store.nameIn(key) ?? [])
+  const names = listed.flatMap(({ key }) => pictures.nameIn(key) ?? [])
   const used = await findRows(source, pictureObjects, names)
   const released = await findRows(source, releasedObjects, names)
   const recent = released.filter((one) => one && one.released_at_ms > unusedSinceMs)
-  const needed = new Set([...used, ...recent].map((one) => one && store.keyOf(one)))
+  const needed = new Set([...used, ...recent].map((one) => one && pictures.keyOf(one)))
 
   const counts = { deletedBytes: 0, inherited: 0, foreign: 0 }
   const doomed: string[] = []
   let nextCursor = listed[LISTED_AT_ONCE - 1]?.key ?? ''
   for (const { key, sizeBytes, writtenAtMs } of listed) {
-    if (key.startsWith(noticeKey(store, ''))) continue
-    const name = store.nameIn(key)
+    if (key.startsWith(noticeKey(pictures, ''))) continue
+    const name = pictures.nameIn(key)
     const found = name ? standingOf(name.generation, row) : 'foreign'
     const standing = found === 'ended' && isShared ? 'inherited' : found
     const isLongUnused = !needed.has(key) && writtenAtMs <= unusedSinceMs
@@ -55,30 +55,30 @@ export async function pruneSome(
     nextCursor = key
     break
   }
-  if (!isDryRun) await Promise.all(doomed.map((key) => store.bucket.remove(key)))
+  if (!isDryRun) await Promise.all(doomed.map((key) => pictures.bucket.remove(key)))
   return { ...counts, deleted: doomed.length, unusedSinceMs, nextCursor }
 }
 
 /** This object says that a restored marketplace may use the objects of that owner. */
-const noticeKey = ({ prefix }: PictureStore, owner: string): string => `${prefix}shared-${owner}`
+const noticeKey = ({ prefix }: PictureStorage, owner: string): string => `${prefix}shared-${owner}`
 
 const noticeText = Buffer.from('A marketplace that was restored uses the pictures of this owner.\n')
 
 /** After a restore: keeps the original, should it run again, from pruning what it no longer uses. */
-export async function announceRestore(store: PictureStore, source: ReadSource): Promise<void> {
+export async function announceRestore(pictures: PictureStorage, source: ReadSource): Promise<void> {
   const [row] = await findRows(source, pictureGeneration, [theOne])
-  const put = (owner: string) => store.bucket.put(noticeKey(store, owner), noticeText)
+  const put = (owner: string) => pictures.bucket.put(noticeKey(pictures, owner), noticeText)
   await Promise.all(row?.inherited.map(put) ?? [])
 }
 
 async function isSharedWithRestored(
-  store: PictureStore,
+  pictures: PictureStorage,
   owner: string | null | undefined,
   { isDryRun, takesOver }: Pick<Pruning, 'isDryRun' | 'takesOver'>,
 ): Promise<boolean> {
   if (!owner) return false
-  const key = noticeKey(store, owner)
-  if ((await store.bucket.read(key, 1)) === undefined) return false
-  if (takesOver && !isDryRun) await store.bucket.remove(key)
+  const key = noticeKey(pictures, owner)
+  if ((await pictures.bucket.read(key, 1)) === undefined) return false
+  if (takesOver && !isDryRun) await pictures.bucket.remove(key)
   return !takesOver
 }

@@ -1,7 +1,7 @@
 import { createServer, type RequestListener } from 'node:http'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { untilChecked } from '../../platform/object-store/check.ts'
-import { refusing, workingStore } from '../../platform/object-store/store.fixture.ts'
+import { untilChecked } from '../../platform/s3/check.ts'
+import { refusing, workingS3 } from '../../platform/s3/server.fixture.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { listenLocally } from '../../platform/testing/listen.ts'
 import { watchBucket } from './watch.ts'
@@ -10,10 +10,10 @@ beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }))
 afterEach(() => void vi.useRealTimers())
 
 async function watch({ hasBucket = true, rows = [] as object[] } = {}) {
-  const store = { answer: workingStore as RequestListener, requests: 0 }
+  const s3 = { answer: workingS3 as RequestListener, requests: 0 }
   const server = createServer((request, response) => {
-    store.requests += 1
-    store.answer(request, response)
+    s3.requests += 1
+    s3.answer(request, response)
   })
   const url = `http://127.0.0.1:${await listenLocally(server)}/mine`
   onTestFinished(() => server.close().closeAllConnections())
@@ -25,31 +25,31 @@ async function watch({ hasBucket = true, rows = [] as object[] } = {}) {
   const found = async () => (await untilChecked(details)).bucket?.fault?.found
   const gauge = async () =>
     /^agora_replica_bucket_failing\S* (\d)/m.exec(await metrics.metrics())?.[1]
-  return { store, details, found, gauge }
+  return { s3, details, found, gauge }
 }
 
 it('tells of a wrong bucket until it is right again', async () => {
-  const { store, found, gauge } = await watch()
-  store.answer = refusing(404, 'NoSuchBucket')
+  const { s3, found, gauge } = await watch()
+  s3.answer = refusing(404, 'NoSuchBucket')
   expect([await found(), await gauge()]).toEqual([expect.stringContaining('does not exist'), '1'])
-  store.answer = workingStore
+  s3.answer = workingS3
   vi.advanceTimersByTime(60_000)
   expect([await found(), await gauge()]).toEqual([undefined, '0'])
 })
 
 it('calls the store only when it is asked, and seldom for Prometheus', async () => {
-  const { store, found, gauge } = await watch()
-  expect(store.requests).toBe(0)
+  const { s3, found, gauge } = await watch()
+  expect(s3.requests).toBe(0)
   await Promise.all([found(), found(), gauge()])
   await found()
   vi.advanceTimersByTime(60_000)
   await gauge()
-  expect(store.requests).toBe(3)
+  expect(s3.requests).toBe(3)
 })
 
 it('answers while the store hangs, and then says so', async () => {
-  const { store, details, found } = await watch()
-  store.answer = () => undefined
+  const { s3, details, found } = await watch()
+  s3.answer = () => undefined
   expect(await details()).toEqual({ certificates: [], bucket: { isChecking: true } })
   expect(await found()).toContain('no answer within')
 })

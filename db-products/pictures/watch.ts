@@ -3,13 +3,9 @@
  * requests, so it checks only when it is asked. For the operator's mail, that is once a minute.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { STORE_TIMEOUT_MS } from '../../platform/object-store/bucket.ts'
-import {
-  type BucketStatus,
-  type BucketVerdict,
-  bucketCheck,
-} from '../../platform/object-store/check.ts'
-import type { BucketConfig } from '../../platform/object-store/s3-client.ts'
+import { BUCKET_TIMEOUT_MS } from '../../platform/s3/bucket.ts'
+import { type BucketStatus, type BucketVerdict, bucketCheck } from '../../platform/s3/check.ts'
+import type { BucketConfig } from '../../platform/s3/s3-client.ts'
 import { addGauge } from '../../platform/observability/metrics.ts'
 import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'
@@ -37,7 +33,11 @@ export function watchBucket(
   groupName: string,
   config: BucketConfig | undefined,
 ): Replica['details'] {
-  const options = { variables: 'PICTURES_S3', prefix: `${groupName}/`, timeoutMs: STORE_TIMEOUT_MS }
+  const options = {
+    variables: 'PICTURES_S3',
+    prefix: `${groupName}/`,
+    timeoutMs: BUCKET_TIMEOUT_MS,
+  }
   const check = config && bucketCheck(config, options)
   let verdict: BucketVerdict | undefined
   let checkedAtMs = Number.NEGATIVE_INFINITY

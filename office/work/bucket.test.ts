@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { STORE_TIMEOUT_MS, storeError, storeTimeout } from '../../platform/object-store/bucket.ts'
+import { BUCKET_TIMEOUT_MS, bucketError, bucketTimeout } from '../../platform/s3/bucket.ts'
 import { bucketKeepsOldVersions, checkPictures } from './bucket.ts'
 import type { OfficeCall } from './office.ts'
 import { cleanPictures } from './pictures.ts'
@@ -19,15 +19,15 @@ async function finish<Result>(job: Promise<Result>): Promise<Result | string> {
 type Fails = (step: { readonly limit: number; readonly number: number }) => boolean
 
 /** After a step that is too slow, the line is busy with its calls. */
-async function check(pictures: number, fails: Fails, error = storeTimeout('It is slow')) {
+async function check(pictures: number, fails: Fails, error = bucketTimeout('It is slow')) {
   const limits: number[] = []
   let busyUntilMs = 0
   const group = {
     async checkPictures({ cursor, limit }: { cursor: string; limit: number }) {
       const number = limits.push(limit)
-      if (Date.now() < busyUntilMs) throw storeError('It is busy')
+      if (Date.now() < busyUntilMs) throw bucketError('It is busy')
       if (fails({ limit, number })) {
-        busyUntilMs = Date.now() + STORE_TIMEOUT_MS
+        busyUntilMs = Date.now() + BUCKET_TIMEOUT_MS
         throw error
       }
       const end = Math.min(pictures, Number(cursor) + limit)
@@ -53,17 +53,17 @@ it.each([2, 7, 50])('goes on if one answer in %i is slow', async (every) => {
 
 it('outlasts a store that restarts, and speeds up again', async () => {
   const isDown: Fails = ({ number }) => number > 1 && number < 12
-  const { result, limits } = await check(1_000, isDown, storeError('It is down'))
+  const { result, limits } = await check(1_000, isDown, bucketError('It is down'))
   expect([result, limits.at(-1)]).toEqual([{ pictures: 1_000, lost: [] }, 16])
 })
 
 it('gives up if no object gets through for half a minute', async () => {
   const { result, limits } = await check(30, () => true)
-  expect([result, limits.length]).toEqual(['It is slow', 1 + 30_000 / STORE_TIMEOUT_MS])
+  expect([result, limits.length]).toEqual(['It is slow', 1 + 30_000 / BUCKET_TIMEOUT_MS])
 })
 
 it('gives up soon if the store refuses from the beginning', async () => {
-  const refused = await check(30, () => true, storeError('It is wrong'))
+  const refused = await check(30, () => true, bucketError('It is wrong'))
   expect(refused).toEqual({ result: 'It is wrong', limits: [16, 1] })
 })
 
@@ -74,7 +74,7 @@ it('cleaning pictures goes on after slow answers, too', async () => {
     listManagedItems: async () => ({ items, nextCursor: '' }),
     async getPicture() {
       reads += 1
-      if (reads % 2 === 1) throw storeTimeout('It is slow')
+      if (reads % 2 === 1) throw bucketTimeout('It is slow')
       return { picture: { type: 'image/svg+xml', bytes: Buffer.from('<svg/>') } }
     },
   }

@@ -1,7 +1,7 @@
 /** Lets the operator's jobs outlast a slow bucket. They give up only when they make no progress. */
 import { AppError } from '../../common/errors.ts'
 import { OBJECTS_AT_ONCE } from '../../db-products/api.ts'
-import { STORE_TIMEOUT_MS } from '../../platform/object-store/bucket.ts'
+import { BUCKET_TIMEOUT_MS } from '../../platform/s3/bucket.ts'
 
 /** Without any progress. */
 const PATIENCE_MS = 30_000
@@ -28,7 +28,7 @@ export async function patiently<Result>(
       if (!(error instanceof AppError && error.details.pictureStore)) throw error
       if (error.details.storeTimedOut) seemsWrong = false
       if (seemsWrong ? failures > 0 : performance.now() >= untilMs) throw error
-      await new Promise((end) => setTimeout(end, STORE_TIMEOUT_MS))
+      await new Promise((end) => setTimeout(end, BUCKET_TIMEOUT_MS))
     }
   }
 }

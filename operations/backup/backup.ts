@@ -87,7 +87,7 @@ export async function copyAll(
   writer: BackupWriter,
   { failures, withoutLedgerAt }: CopyAttempt,
 ): Promise<number> {
-  // Copies of an empty or foreign part would push the good backups out of the store.
+  // Copies of an empty or foreign part would push the good backups out of the repository.
   await refuseMisfits(cluster)
   const groups = callAllGroups(cluster)
   const ledger = new PaymentLedger(cluster)

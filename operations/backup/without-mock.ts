@@ -27,7 +27,7 @@ export async function canDoWithoutMock({ config }: Cluster, error: unknown): Pro
   return sums.some((one) => one.status === 'fulfilled' && one.value.isLive)
 }
 
-/** Asks the mock, for a backup that has no place in a store. */
+/** Asks the mock, for a backup that has no place in a repository. */
 export async function mustLeaveOutLedger(cluster: Cluster): Promise<boolean> {
   using ledger = closing(connectToLedger(cluster.config))
   try {

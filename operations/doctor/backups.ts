@@ -1,13 +1,17 @@
-/** Checks the store of the automatic backups, and that a machine is there to take them. */
+/** Checks the repository of the automatic backups, and that a machine is there to take them. */
 import { AppError } from '../../common/errors.ts'
 import { marketplaceIdOf } from '../backup/automatic/marketplace.ts'
 import { listUnlessMissing } from '../backup/automatic/missing-disk.ts'
 import { CLOCK_SLACK_MS, type Known, nextTurn } from '../backup/automatic/schedule.ts'
-import { examineBucket, tryStore } from '../backup/store/examine.ts'
-import { readNotes } from '../backup/store/machines.ts'
-import { backupsAmong, type StoredBackup } from '../backup/store/names.ts'
-import { openStore } from '../backup/store/open.ts'
-import { type Predecessor, readPredecessors, replacedAmong } from '../backup/store/predecessors.ts'
+import { examineBucket, tryRepository } from '../backup/repository/examine.ts'
+import { readNotes } from '../backup/repository/machines.ts'
+import { backupsAmong, type StoredBackup } from '../backup/repository/names.ts'
+import { openRepository } from '../backup/repository/open.ts'
+import {
+  type Predecessor,
+  readPredecessors,
+  replacedAmong,
+} from '../backup/repository/predecessors.ts'
 import { type Cluster, isOnOneMachine } from '../cluster/cluster.ts'
 import { isOnDuty } from '../cluster/duties.ts'
 import { formatAge, formatList, formatSize } from '../cluster/format.ts'
@@ -16,36 +20,36 @@ import { readStatus } from '../cluster/status/status.ts'
 import { error, type Finding, ok, warning } from '../cluster/preflight/finding.ts'
 
 const subject = 'backups'
-const STORE_WAIT_MS = 15_000
+const REPOSITORY_WAIT_MS = 15_000
 
 export async function checkBackups(cluster: Cluster): Promise<Finding[]> {
   const { backups: config } = cluster.config
   if (config === undefined) return []
-  const store = openStore(config.store, AbortSignal.timeout(STORE_WAIT_MS))
+  const repository = openRepository(config.repository, AbortSignal.timeout(REPOSITORY_WAIT_MS))
   const findings: Finding[] = []
   try {
-    const files = await listUnlessMissing({ cluster, config, store })
-    await tryStore(store)
+    const files = await listUnlessMissing({ cluster, config, repository })
+    await tryRepository(repository)
     const marketplace = marketplaceIdOf(await readStatus(cluster, 'customers'))
-    if (marketplace === undefined) findings.push(ok(subject, `${store.place} takes files`))
+    if (marketplace === undefined) findings.push(ok(subject, `${repository.place} takes files`))
     else {
       const all = backupsAmong(files)
       const known = {
         backups: all.filter((one) => one.marketplace === marketplace),
-        notes: await readNotes(store, files, marketplace),
+        notes: await readNotes(repository, files, marketplace),
         nowMs: Date.now(),
       }
       const predecessors = readPredecessors(cluster.directory.path)
-      findings.push(...describeStored(store.place, known, all, predecessors))
+      findings.push(...describeStored(repository.place, known, all, predecessors))
       if (!isOnOneMachine(cluster)) findings.push(describeMachines(known, config.intervalMs))
       else if (!isOnDuty(cluster.directory.path, 'backups')) {
         const advice = 'run ./agora restart --rolling'
         findings.push(warning(subject, 'no running process takes them', advice))
       }
     }
-    if (config.store.kind === 'bucket') {
+    if (config.repository.kind === 'bucket') {
       findings.push(
-        ...(await examineBucket(config.store.bucket, AbortSignal.timeout(STORE_WAIT_MS))),
+        ...(await examineBucket(config.repository.bucket, AbortSignal.timeout(REPOSITORY_WAIT_MS))),
       )
     }
   } catch (cause) {

@@ -1,13 +1,13 @@
 import { createServer, type RequestListener } from 'node:http'
 import { expect, it, onTestFinished } from 'vitest'
-import type { BucketStatus } from '../../platform/object-store/check.ts'
-import { refusing, workingStore } from '../../platform/object-store/store.fixture.ts'
+import type { BucketStatus } from '../../platform/s3/check.ts'
+import { refusing, workingS3 } from '../../platform/s3/server.fixture.ts'
 import { listenLocally } from '../../platform/testing/listen.ts'
 import type { ProcessStatus } from '../cluster/status/status.ts'
 import { checkPictureBucket } from './pictures.ts'
 
 type Machine = {
-  readonly store?: RequestListener
+  readonly s3?: RequestListener
   readonly hasKeys?: boolean
   readonly hasProducts?: boolean
   /** What each products replica tells. */
@@ -15,8 +15,8 @@ type Machine = {
 }
 
 async function findings(machine: Machine): Promise<string[]> {
-  const { store = workingStore, hasKeys = true, hasProducts = hasKeys, told = [] } = machine
-  const server = createServer(store)
+  const { s3 = workingS3, hasKeys = true, hasProducts = hasKeys, told = [] } = machine
+  const server = createServer(s3)
   const url = `http://127.0.0.1:${await listenLocally(server)}/mine`
   onTestFinished(() => server.close().closeAllConnections())
   const key = hasKeys ? 'made-up' : ''
@@ -35,10 +35,10 @@ const fine = { keepsOldVersions: false }
 
 it.each<[string, Machine, string]>([
   ['a bucket that works', {}, 'ok: the bucket can be read and written'],
-  ['a wrong one before the start', { store: missing }, 'error: the bucket URL does not exist'],
+  ['a wrong one before the start', { s3: missing }, 'error: the bucket URL does not exist'],
   [
     'a wrong one behind replicas that say nothing about it',
-    { store: missing, hasProducts: false, told: [undefined] },
+    { s3: missing, hasProducts: false, told: [undefined] },
     'error: the bucket URL does not exist',
   ],
   [
@@ -53,7 +53,7 @@ it.each<[string, Machine, string]>([
   ],
   [
     'a store that this machine need not reach',
-    { store: missing, hasProducts: false, told: [fine] },
+    { s3: missing, hasProducts: false, told: [fine] },
     'ok: the bucket can be read and written',
   ],
   [
@@ -69,8 +69,8 @@ it.each<[string, Machine, string]>([
   [
     'keys that may not delete',
     {
-      store: (request, response) =>
-        (request.method === 'DELETE' ? refusing(403, 'AccessDenied') : workingStore)(
+      s3: (request, response) =>
+        (request.method === 'DELETE' ? refusing(403, 'AccessDenied') : workingS3)(
           request,
           response,
         ),

@@ -1,6 +1,6 @@
 /** Checks the bucket of pictures: with the keys of this machine, and by what the replicas say. */
-import { type BucketVerdict, bucketCheck, mayDelete } from '../../platform/object-store/check.ts'
-import { expireOldVersions } from '../../platform/object-store/versioning.ts'
+import { type BucketVerdict, bucketCheck, mayDelete } from '../../platform/s3/check.ts'
+import { expireOldVersions } from '../../platform/s3/versioning.ts'
 import type { ClusterConfig } from '../cluster/config.ts'
 import { bucketWarnings, withPicturesPage } from '../cluster/status/pictures.ts'
 import type { ProcessStatus } from '../cluster/status/status.ts'
@@ -22,7 +22,7 @@ export async function checkPictureBucket(
     const advice = withPicturesPage('set PICTURES_S3_ACCESS_KEY and PICTURES_S3_SECRET_KEY')
     errors.push(error(subject, 'PICTURES_S3_URL is set, but its keys are not', advice))
   }
-  // A machine without products replicas need not reach the store.
+  // A machine without products replicas need not reach the S3 server.
   const triesKeys = hasKeys && (hasProducts || verdicts.length === 0)
   if (triesKeys) {
     const verdict = await bucketCheck(config, checkOptions)()

@@ -9,8 +9,8 @@ import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { listenLocally } from '../../platform/testing/listen.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { readKeyFile } from '../backup/sealed/keys.ts'
-import { backupName } from '../backup/store/names.ts'
-import { startFakeS3 } from '../backup/store/testing/fake-s3.ts'
+import { backupName } from '../backup/repository/names.ts'
+import { startFakeS3 } from '../backup/repository/testing/fake-s3.ts'
 import { ClusterDirectory } from '../cluster/directory.ts'
 import { readPublicMark } from '../cluster/directory/public-mark.ts'
 import { type InitFlags, init } from './init.ts'
@@ -131,9 +131,9 @@ it('asks whether she means a restore if the store has backups', async () => {
 const keys = { backupAccessKey: 'a', backupSecretKey: 'b' }
 
 it('refuses a bucket that does not exist, and writes nothing', async () => {
-  const store = createServer((_, response) => response.writeHead(404).end())
-  const backups = `http://127.0.0.1:${await listenLocally(store)}/missing`
-  await expect(run({ backups, ...keys }).finally(() => store.close())).rejects.toThrow(
+  const repository = createServer((_, response) => response.writeHead(404).end())
+  const backups = `http://127.0.0.1:${await listenLocally(repository)}/missing`
+  await expect(run({ backups, ...keys }).finally(() => repository.close())).rejects.toThrow(
     `the bucket ${backups} does not exist; create it, or correct the URL`,
   )
   expect(fs.readdirSync(folder)).toEqual([])

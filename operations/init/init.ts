@@ -24,9 +24,15 @@ import { markPublic, readPublicMark } from '../cluster/directory/public-mark.ts'
 import { runningParts } from '../cluster/processes/running.ts'
 import { fileNames, isTaken, type ServiceFile, serviceFiles, typed } from './files.ts'
 import { howToFinish, howToMove, proveKeyMoved } from './key-proof.ts'
-import { type Answers, type Question, questions, type Topic, withoutStore } from './questions.ts'
+import {
+  type Answers,
+  type Question,
+  questions,
+  type Topic,
+  withoutRepository,
+} from './questions.ts'
 import { problemsOf, settingsOf, settingsText, type Unasked } from './settings.ts'
-import { makeBackupFolder, prepareStore, UnusableStore } from './store.ts'
+import { makeBackupFolder, prepareRepository, UnusableRepository } from './repository.ts'
 
 export type InitFlags = Answers & {
   readonly basePort: number
@@ -57,7 +63,7 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
     stripeApiUrl: process.env.STRIPE_API_URL ?? '',
     isLocalAuthority: flags.localAuthority === true,
   }
-  const { answers, config, storeWarnings } = await askUntilStoreWorks(flags, unasked)
+  const { answers, config, repositoryWarnings } = await askUntilRepositoryWorks(flags, unasked)
   const settings = settingsOf(answers, unasked)
   const { sellerServers: sellers, buyerServers: buyers, backups, shopName: name } = config
   const service = serviceFiles({ settings, sellers, buyers, folder })
@@ -71,7 +77,7 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
     markPublic(directory, { name, awaits: backups ? 'backup key' : 'first start' }),
   )
   printWarnings([
-    ...storeWarnings,
+    ...repositoryWarnings,
     ...backupWarnings(config, directory),
     ...(config.mail.smtp ? [] : ['Without SMTP_URL, no emails are sent.']),
     ...[folder, unasked.dataDir].flatMap(serviceWarnings),
@@ -93,25 +99,28 @@ export async function init(flags: InitFlags, folder = dirname(settingsPath)): Pr
 type Accepted = {
   readonly answers: Answers
   readonly config: ClusterConfig
-  readonly storeWarnings: readonly string[]
+  readonly repositoryWarnings: readonly string[]
 }
 
 /** Without a terminal, it throws instead of asking again. `before` has the answers that have failed. */
-async function askUntilStoreWorks(
+async function askUntilRepositoryWorks(
   flags: InitFlags,
   unasked: Unasked,
   before?: Answers,
 ): Promise<Accepted> {
-  const answers = await completeAnswers(before ? withoutStore(before) : flags, unasked, before)
+  const answers = await completeAnswers(before ? withoutRepository(before) : flags, unasked, before)
   const config = loadConfig(clusterConfig, settingsOf(answers, unasked))
-  if (config.backups === undefined) return { answers, config, storeWarnings: [] }
+  if (config.backups === undefined) return { answers, config, repositoryWarnings: [] }
   try {
-    const storeWarnings = await prepareStore(config.backups.store, flags.sharedStore === true)
-    return { answers, config, storeWarnings }
+    const repositoryWarnings = await prepareRepository(
+      config.backups.repository,
+      flags.sharedStore === true,
+    )
+    return { answers, config, repositoryWarnings }
   } catch (error) {
-    if (!(error instanceof UnusableStore && process.stdin.isTTY)) throw error
+    if (!(error instanceof UnusableRepository && process.stdin.isTTY)) throw error
     say(`\n${error.reason}\nCorrect that, and answer again. Your other answers are kept.`)
-    return await askUntilStoreWorks(flags, unasked, answers)
+    return await askUntilRepositoryWorks(flags, unasked, answers)
   }
 }
 
@@ -214,7 +223,7 @@ export function initFromEnv(): void {
   // It founds no public marketplace, because its data may only be on a disk that is not mounted.
   const problem = whyNotFounded(directory)
   if (problem !== undefined) throw new UsageError(`${problem}\nNothing was written.`)
-  if (backups?.store.kind === 'folder') makeBackupFolder(backups.store.path)
+  if (backups?.repository.kind === 'folder') makeBackupFolder(backups.repository.path)
   const warnings = serviceWarnings(folder)
   if (service.length === 1) {
     warnings.push('A Caddyfile needs SHOP_URLS and DESK_URLS with https://, and no TLS_CERT.')
@@ -272,8 +281,8 @@ function backupWarnings({ backups }: ClusterConfig, directory: ClusterDirectory)
   if (backups === undefined) {
     return ['No backups are made: see docs/operating/backup.md. Until then, keep a copy of .env.']
   }
-  if (backups.store.kind !== 'folder') return []
-  const { path } = backups.store
+  if (backups.repository.kind !== 'folder') return []
+  const { path } = backups.repository
   const isSameDisk = fs.statSync(path).dev === fs.statSync(directory.path).dev
   const warning = `${path} is on the same disk as the data, and would die with it.`
   return [...(isSameDisk ? [warning] : []), ...serviceWarnings(path)]

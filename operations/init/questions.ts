@@ -41,7 +41,7 @@ export type Question = {
 export const hasBucket = ({ backups = '' }: Answers): boolean => /^\w+:\/\//.test(backups)
 export const hasStripe = ({ payments }: Answers): boolean => payments === 'stripe'
 
-export function withoutStore(answers: Answers): Answers {
+export function withoutRepository(answers: Answers): Answers {
   const { backups, backupRegion, backupAccessKey, backupSecretKey, ...others } = answers
   return others
 }

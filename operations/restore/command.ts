@@ -1,4 +1,6 @@
-/** `./agora restore --key`: lists the backups in a store, or starts a restore or a rehearsal. */
+/**
+ * `./agora restore --key`: lists the backups in a repository, or starts a restore or a rehearsal.
+ */
 import { AppError } from '../../common/errors.ts'
 import { processEnvironment } from '../../platform/config.ts'
 import { ConfigError, ConfigReader } from '../../platform/config-reader.ts'
@@ -10,11 +12,11 @@ import { printResult, shownTime } from '../../roles/cli/output.ts'
 import { summaryOf } from '../backup/backup.ts'
 import { WrongKey } from '../backup/sealed/encrypted-tar.ts'
 import { type OperatorKey, readKeyFile } from '../backup/sealed/keys.ts'
-import { openStoreToRestore } from '../backup/store/open.ts'
-import type { BackupStore } from '../backup/store/store.ts'
-import { storeConfig } from '../cluster/config/backups.ts'
+import { openRepositoryToRestore } from '../backup/repository/open.ts'
+import type { BackupRepository } from '../backup/repository/repository.ts'
+import { repositoryConfig } from '../cluster/config/backups.ts'
 import { formatSize } from '../cluster/format.ts'
-import { requireStore } from './find.ts'
+import { requireRepository } from './find.ts'
 import { type Examined, type OpenHistory, readHistories } from './history.ts'
 import { inOrderOfSuccession } from './predecessors.ts'
 import { restoreSealed } from './restore-sealed.ts'
@@ -39,13 +41,13 @@ export async function restoreWithKey(backup: string | undefined, flags: KeyFlags
   if (undelete && typeof until !== 'number') throw new UsageError('--undelete needs --until TIME.')
   const key = await readKeyFile(flags.key)
   try {
-    const store = configuredStore()
+    const repository = configuredRepository()
     if (list) {
-      await listBackups(requireStore(store), key, { json })
+      await listBackups(requireRepository(repository), key, { json })
       return exitCodes.ok
     }
     const options = { rehearse, isConfirmed: yes, keepPayments, json, command: commandOf(flags) }
-    return await restoreSealed({ ...flags, ...options, backup, until, undelete, key, store })
+    return await restoreSealed({ ...flags, ...options, backup, until, undelete, key, repository })
   } catch (error) {
     throw error instanceof ConfigError ? new UsageError(error.message) : error
   }
@@ -70,12 +72,12 @@ type Reach = {
  * only the beginning of each backup and of the last piece, so other damage does not show.
  */
 export async function listBackups(
-  store: BackupStore,
+  repository: BackupRepository,
   key: OperatorKey,
   options: { readonly json: boolean },
 ): Promise<void> {
-  const done = progress.begin(() => `Reading the backups in ${store.place}`)
-  const { open, closed } = await readHistories(store, key).finally(done)
+  const done = progress.begin(() => `Reading the backups in ${repository.place}`)
+  const { open, closed } = await readHistories(repository, key).finally(done)
   const line = inOrderOfSuccession(open)
   const all = [...line, ...closed].flatMap((history) => history.backups)
   const backups = all.map(
@@ -97,7 +99,7 @@ export async function listBackups(
     ),
     ...(changes.length === 0 ? [] : ['', ...changes.map(describeReach), unverified]),
   ]
-  const text = lines.join('\n') || `There is no backup in ${store.place}.`
+  const text = lines.join('\n') || `There is no backup in ${repository.place}.`
   printResult(options, { backups, changes }, text)
 }
 
@@ -134,9 +136,9 @@ function commandOf({ until: _, ...flags }: KeyFlags): string {
 }
 
 /** Throws ConfigError. */
-function configuredStore(): BackupStore | undefined {
+function configuredRepository(): BackupRepository | undefined {
   const read = new ConfigReader(processEnvironment())
-  const { store } = storeConfig(read)
+  const { repository } = repositoryConfig(read)
   if (read.problems().length > 0) throw new ConfigError(read.problems())
-  return store && openStoreToRestore(store)
+  return repository && openRepositoryToRestore(repository)
 }

@@ -9,12 +9,12 @@ import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { writePiece } from '../backup/changes/pieces.fixture.ts'
 import { seal } from '../backup/sealed/archive.ts'
 import { newKey, type OperatorKey } from '../backup/sealed/keys.ts'
-import { openFolderStore } from '../backup/store/folder.ts'
-import { backupName, listPieces, pieceName } from '../backup/store/names.ts'
-import { readPredecessors } from '../backup/store/predecessors.ts'
+import { openFolderRepository } from '../backup/repository/folder.ts'
+import { backupName, listPieces, pieceName } from '../backup/repository/names.ts'
+import { readPredecessors } from '../backup/repository/predecessors.ts'
 import { ClusterDirectory } from '../cluster/directory.ts'
 import { cleanerOf, type Decision, decide, plainPathIn, type SealedOptions } from './decide.ts'
-import { readHorizon, storeUpTo } from './horizon.ts'
+import { readHorizon, repositoryUpTo } from './horizon.ts'
 import { gapFor } from './moment.ts'
 import { rememberPredecessors } from './predecessors.ts'
 import { readContents } from './restore.ts'
@@ -25,7 +25,7 @@ import { type Contents, payment, writePlain } from './until/rows.fixture.ts'
 const confirm = vi.fn<() => Promise<boolean>>()
 const said: string[] = []
 const folder = folderForEach()
-const store = openFolderStore(folder)
+const repository = openFolderRepository(folder)
 const directory = new ClusterDirectory(join(folder, 'data'))
 const [first, restored] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb']
 const beganAtMs = Date.now() - 10 * HOUR_MS
@@ -76,7 +76,14 @@ async function put(serial: number, contents: Contents = {}, lineage = [first]): 
 /** Runs the first half of a restore, whose process then dies. */
 async function run(given: Partial<SealedOptions> = {}): Promise<Decision> {
   const options = {
-    ...{ backup: undefined, until: undefined, undelete: false, key, store, command: 'restore' },
+    ...{
+      backup: undefined,
+      until: undefined,
+      undelete: false,
+      key,
+      repository,
+      command: 'restore',
+    },
     ...{ dataDir: directory.path, rehearse: false, keepPayments: false, json: false },
     isConfirmed: true,
     ...given,
@@ -262,7 +269,7 @@ it('refuses a named backup that is later than the time', async () => {
 it('sees no piece that has arrived after it has looked', async () => {
   await put(1)
   writeFileSync(join(folder, pieceName(first, 5)), 'a piece')
-  const seen = storeUpTo(store, await readHorizon(store))
+  const seen = repositoryUpTo(repository, await readHorizon(repository))
   writeFileSync(join(folder, pieceName(first, 6)), 'a piece')
   expect((await listPieces(seen, first, 1)).map(({ serial }) => serial)).toEqual([5])
 })
@@ -284,6 +291,6 @@ it('after a restore from a copy, notes how far the store itself has come', async
   const name = await put(1)
   cpSync(join(folder, name), join(folder, 'before', name))
   await put(2)
-  const decision = await run({ store: openFolderStore(join(folder, 'before')) })
+  const decision = await run({ repository: openFolderRepository(join(folder, 'before')) })
   expect([decision.found.name, await notedAfter(decision)]).toEqual([name, [2]])
 })

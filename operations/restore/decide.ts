@@ -10,7 +10,7 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { say, shownTime } from '../../roles/cli/output.ts'
 import { CLOCK_SLACK_MS } from '../backup/automatic/schedule.ts'
 import { summaryOf } from '../backup/backup.ts'
-import type { BackupStore } from '../backup/store/store.ts'
+import type { BackupRepository } from '../backup/repository/repository.ts'
 import { stopLeftovers } from '../cluster/control/down.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 import { markRehearsal } from '../cluster/directory/rehearsal.ts'
@@ -21,7 +21,7 @@ import {
 } from '../cluster/directory/unfinished-restore.ts'
 import { workFolderIn } from '../cluster/status/backups-state.ts'
 import { canAsk, confirmStopped, planRehearsal, planRestore } from './before.ts'
-import { type Found, requireStore } from './find.ts'
+import { type Found, requireRepository } from './find.ts'
 import { readHorizon } from './horizon.ts'
 import { gapFor, type Moment, reachMoment } from './moment.ts'
 import type { RestoreOptions } from './restore.ts'
@@ -43,8 +43,8 @@ export type SealedOptions = RestoreOptions &
 /** The directory is marked, and has the plain file of the moment. */
 export type Decision = {
   readonly found: Found
-  /** The store, up to the horizon if there is one. */
-  readonly seen: BackupStore | undefined
+  /** The repository, up to the horizon if there is one. */
+  readonly seen: BackupRepository | undefined
   readonly plan: Plan
   readonly moment: Moment
   readonly gap: number
@@ -122,7 +122,7 @@ export async function decide(
   const { horizon, untilMs } = source.changes ?? {}
   const decided = { fileId, horizon, untilMs, undelete }
   markRestore(directory, { ...aboutBackup(source), decided })
-  const seen = source.changes?.store ?? options.store
+  const seen = source.changes?.repository ?? options.repository
   return { found: source.found, seen, plan, undelete, ...reached }
 }
 
@@ -151,5 +151,8 @@ function introduce(
 async function hasGrown({ found, changes }: Source, options: SealedOptions): Promise<boolean> {
   if (changes === undefined) return false
   const named = options.backup === undefined ? undefined : found.manifest
-  return !isDeepStrictEqual(await readHorizon(requireStore(options.store), named), changes.horizon)
+  return !isDeepStrictEqual(
+    await readHorizon(requireRepository(options.repository), named),
+    changes.horizon,
+  )
 }

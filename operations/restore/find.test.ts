@@ -7,10 +7,10 @@ import { sealPiece } from '../backup/changes/piece.ts'
 import { seal } from '../backup/sealed/archive.ts'
 import { newKey, type OperatorKey } from '../backup/sealed/keys.ts'
 import type { MachineKey } from '../cluster/config/backup-key.ts'
-import { openFolderStore } from '../backup/store/folder.ts'
-import { backupName, pieceName } from '../backup/store/names.ts'
-import type { Predecessor } from '../backup/store/predecessors.ts'
-import type { BackupStore } from '../backup/store/store.ts'
+import { openFolderRepository } from '../backup/repository/folder.ts'
+import { backupName, pieceName } from '../backup/repository/names.ts'
+import type { Predecessor } from '../backup/repository/predecessors.ts'
+import type { BackupRepository } from '../backup/repository/repository.ts'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { adviceAfter, findBefore, findNamed, findNewest } from './find.ts'
 import { readHistories } from './history.ts'
@@ -18,7 +18,7 @@ import { listBackups } from './command.ts'
 import { predecessorsAfter } from './predecessors.ts'
 
 const folder = folderForEach()
-const store = openFolderStore(folder)
+const repository = openFolderRepository(folder)
 const [first, second, third] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc']
 const YEAR = 8_760
 let key: OperatorKey
@@ -97,12 +97,12 @@ async function restoredFrom(
   marketplace: string,
   way = {},
 ): Promise<Options> {
-  const { manifest } = await findNamed(String(name), store, key)
-  const predecessors = predecessorsAfter(manifest, await readHistories(store, key), way)
+  const { manifest } = await findNamed(String(name), repository, key)
+  const predecessors = predecessorsAfter(manifest, await readHistories(repository, key), way)
   return { marketplace, predecessors, lineage: [...manifest.lineage, `bound ${marketplace}`] }
 }
 
-const chosen = async (): Promise<string> => (await findNewest(store, key)).name
+const chosen = async (): Promise<string> => (await findNewest(repository, key)).name
 
 describe('the newest backup', () => {
   it('is found among those of other keys, and drafts', async () => {
@@ -138,14 +138,14 @@ describe('the newest backup', () => {
     const good = await put(1)
     await addBad()
     await expect(chosen()).rejects.toThrow(new RegExp(`${reason}.*\n.*\n  ${good}  100 accounts`))
-    expect((await findNamed(good, store, key)).manifest.takenAt).toBe(at(1))
+    expect((await findNamed(good, repository, key)).manifest.takenAt).toBe(at(1))
   })
 
   it('is not kept back by an older one that the store refuses, but by a newer one', async () => {
     const [older, newer] = [await put(1), await put(2, { marketplace: second })]
-    const refusing = (refused: string): BackupStore => ({
-      ...store,
-      read: (name) => store.read(name === refused ? 'archived' : name),
+    const refusing = (refused: string): BackupRepository => ({
+      ...repository,
+      read: (name) => repository.read(name === refused ? 'archived' : name),
     })
     expect((await findNewest(refusing(older), key)).name).toBe(newer)
     await expect(findNewest(refusing(newer), key)).rejects.toThrow(`${newer} cannot be read`)
@@ -175,7 +175,7 @@ describe('within a marketplace, the newest', () => {
   ])('has the highest serial, also if the clock %s', async (_, hours) => {
     const names = await putAll(hours)
     expect(await chosen()).toBe(names.at(-1))
-    const advice = await adviceAfter(await findNewest(store, key), store, key)
+    const advice = await adviceAfter(await findNewest(repository, key), repository, key)
     expect(advice).toContain(`add its name and --until now to the command:\n  ${names.at(-2)}`)
   })
 
@@ -295,7 +295,7 @@ describe('a restored marketplace', () => {
 
 describe('the backup before a moment', () => {
   const startFor = async (hour: number): Promise<string> =>
-    (await findBefore(store, key, Date.parse(at(hour)))).name
+    (await findBefore(repository, key, Date.parse(at(hour)))).name
 
   it('may be one of a predecessor, and needs no later one to be whole', async () => {
     const [oldest, original] = await putAll([1, 2])
@@ -335,7 +335,7 @@ describe('the backup before a moment', () => {
 it('the list has the true order, and says how far the changes reach', async () => {
   const listed = async (json: boolean): Promise<string> => {
     const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
-    await listBackups(store, key, { json })
+    await listBackups(repository, key, { json })
     const text = write.mock.calls.map(([chunk]) => chunk).join('')
     write.mockRestore()
     return text
@@ -360,6 +360,10 @@ it('a named backup is a file, or else a name in the store', async () => {
   const path = join(folder, await put(1))
   expect((await findNamed(path, undefined, key)).name).toBe(path)
   await expect(findNamed(basename(path), undefined, key)).rejects.toThrow('There is no file')
-  await expect(findNamed('../monday', store, key)).rejects.toThrow('no such backup in the folder')
-  await expect(findNamed(join(folder, 'plain'), store, key)).rejects.toThrow('it needs no --key')
+  await expect(findNamed('../monday', repository, key)).rejects.toThrow(
+    'no such backup in the folder',
+  )
+  await expect(findNamed(join(folder, 'plain'), repository, key)).rejects.toThrow(
+    'it needs no --key',
+  )
 })

@@ -8,8 +8,8 @@ import { isSealed, readManifest, type SealedSource } from '../backup/sealed/arch
 import { DamagedBackup, WrongKey } from '../backup/sealed/encrypted-tar.ts'
 import type { OperatorKey } from '../backup/sealed/keys.ts'
 import { CLOCK_SLACK_MS } from '../backup/automatic/schedule.ts'
-import { hasGoneOn } from '../backup/store/predecessors.ts'
-import type { BackupStore } from '../backup/store/store.ts'
+import { hasGoneOn } from '../backup/repository/predecessors.ts'
+import type { BackupRepository } from '../backup/repository/repository.ts'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -27,27 +27,27 @@ import { inOrderOfSuccession, noteOn, replacedBy } from './predecessors.ts'
 
 export type { Found }
 
-export function requireStore(store: BackupStore | undefined): BackupStore {
-  if (store !== undefined) return store
+export function requireRepository(repository: BackupRepository | undefined): BackupRepository {
+  if (repository !== undefined) return repository
   throw new UsageError(`Name the file of a backup, or say in the environment or in .env where the backups are:
   a bucket:  BACKUP_S3_URL, BACKUP_S3_REGION, BACKUP_S3_ACCESS_KEY and BACKUP_S3_SECRET_KEY
   a folder:  BACKUP_DIR`)
 }
 
-/** A file comes before a name in the store. Throws UsageError, NewerData or AppError. */
+/** A file comes before a name in the repository. Throws UsageError, NewerData or AppError. */
 export async function findNamed(
   name: string,
-  store: BackupStore | undefined,
+  repository: BackupRepository | undefined,
   key: OperatorKey,
 ): Promise<Found> {
   if (statSync(name, { throwIfNoEntry: false })?.isFile()) {
     return await findFile(resolve(name), key)
   }
-  if (store === undefined) throw new UsageError(`There is no file ${name}.`)
-  if ((await store.list()).some((file) => file.name === name))
-    return await findStored(name, store, key)
+  if (repository === undefined) throw new UsageError(`There is no file ${name}.`)
+  if ((await repository.list()).some((file) => file.name === name))
+    return await findStored(name, repository, key)
   throw new UsageError(
-    `There is no file ${name}, and no such backup in ${store.place}. To see them, add --list.`,
+    `There is no file ${name}, and no such backup in ${repository.place}. To see them, add --list.`,
   )
 }
 
@@ -65,8 +65,8 @@ async function findFile(name: string, key: OperatorKey): Promise<Found> {
 }
 
 /** Throws UsageError if the choice is not obvious, NewerData or AppError. */
-export async function findNewest(store: BackupStore, key: OperatorKey): Promise<Found> {
-  const backups = await readLine(store, key, Number.POSITIVE_INFINITY)
+export async function findNewest(repository: BackupRepository, key: OperatorKey): Promise<Found> {
+  const backups = await readLine(repository, key, Number.POSITIVE_INFINITY)
   return requireOpened(backups, 0)
 }
 
@@ -75,11 +75,11 @@ export async function findNewest(store: BackupStore, key: OperatorKey): Promise<
  * that the newest has replaced. Throws like findNewest().
  */
 export async function findBefore(
-  store: BackupStore,
+  repository: BackupRepository,
   key: OperatorKey,
   untilMs: number,
 ): Promise<Found> {
-  const backups = await readLine(store, key, untilMs)
+  const backups = await readLine(repository, key, untilMs)
   const isBefore = ({ takenAtMs }: Examined): boolean => takenAtMs <= untilMs
   const shown = (atMs: number): string => shownTime(new Date(atMs).toISOString())
   // Not the first in the list: a clock that was set back has dated later backups before that moment.
@@ -87,7 +87,7 @@ export async function findBefore(
   if (closest === undefined) {
     const oldestMs = Math.min(...backups.map(({ takenAtMs }) => takenAtMs))
     throw new UsageError(
-      `No backup in ${store.place} is as old as ${shown(untilMs)}. The oldest is of ${shown(oldestMs)}.`,
+      `No backup in ${repository.place} is as old as ${shown(untilMs)}. The oldest is of ${shown(oldestMs)}.`,
     )
   }
   const place = backups.indexOf(closest)
@@ -107,11 +107,11 @@ const isInFuture = ({ takenAtMs }: Examined): boolean => takenAtMs > Date.now() 
 
 /** The backups of the newest marketplace and of all that it has replaced, newest first. */
 async function readLine(
-  store: BackupStore,
+  repository: BackupRepository,
   key: OperatorKey,
   untilMs: number,
 ): Promise<Examined[]> {
-  const { open, closed } = await readHistories(store, key)
+  const { open, closed } = await readHistories(repository, key)
   const line = inOrderOfSuccession(open)
   const [present] = line
   const doubtful = closed
@@ -122,8 +122,8 @@ async function readLine(
   if (present === undefined) {
     throw new UsageError(
       closed.length === 0
-        ? `There is no backup in ${store.place}.`
-        : `The backups in ${store.place} were made for another key file. Give the one of their marketplace.`,
+        ? `There is no backup in ${repository.place}.`
+        : `The backups in ${repository.place} were made for another key file. Give the one of their marketplace.`,
     )
   }
   if (replacedBy(present, open).size === open.length - 1) {
@@ -131,7 +131,7 @@ async function readLine(
   }
   throw new UsageError(
     [
-      `The key opens the backups of ${open.length} marketplaces in ${store.place}, and none has ` +
+      `The key opens the backups of ${open.length} marketplaces in ${repository.place}, and none has ` +
         'replaced all the others. These are the newest of each. Add the name of the right one to ' +
         'the command, and --until now for the changes after it:',
       ...line.map(({ newest }) => describe(newest)),
@@ -170,13 +170,13 @@ function firstOpened(backups: readonly Examined[]): Found | undefined {
   return backups.find(({ found }) => found)?.found
 }
 
-/** What to do about a backup in this store whose data has turned out to be damaged. */
+/** What to do about a backup in this repository whose data has turned out to be damaged. */
 export async function adviceAfter(
   { manifest }: Found,
-  store: BackupStore,
+  repository: BackupRepository,
   key: OperatorKey,
 ): Promise<string> {
-  const { open } = await readHistories(store, key)
+  const { open } = await readHistories(repository, key)
   const own = open.find(({ marketplace }) => marketplace === manifest.marketplace)
   const line = own === undefined ? open : [own, ...replacedBy(own, open)]
   const backups = inOrderOfSuccession(line).flatMap((one) => one.backups)

@@ -1,29 +1,36 @@
-/** What a store has of each marketplace: its backups in their true order, and its last changes. */
+/**
+ * What a repository has of each marketplace: its backups in their true order, and its last changes.
+ */
 import { AppError } from '../../common/errors.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { readPieceManifest } from '../backup/changes/piece.ts'
 import { type Manifest, readManifest, type SealedSource } from '../backup/sealed/archive.ts'
 import { DamagedBackup, WrongKey } from '../backup/sealed/encrypted-tar.ts'
 import type { OperatorKey } from '../backup/sealed/keys.ts'
-import { backupName, backupsAmong, listPieces, type StoredBackup } from '../backup/store/names.ts'
-import type { BackupStore } from '../backup/store/store.ts'
+import {
+  backupName,
+  backupsAmong,
+  listPieces,
+  type StoredBackup,
+} from '../backup/repository/names.ts'
+import type { BackupRepository } from '../backup/repository/repository.ts'
 
 const READS_AT_ONCE = 8
 /** No command deletes a row of these. A new ledger has fewer payments, so they come last. */
 const growingTotals = ['customers.purchases', 'customers.accounts', 'payments']
 
 export type Found = {
-  /** Its name in the store, or the absolute path of a file. */
+  /** Its name in the repository, or the absolute path of a file. */
   readonly name: string
   readonly manifest: Manifest
   /** Reads it from its beginning. */
   open(): SealedSource
 }
 
-/** AppError: the store refuses that file, for example because it has archived it. */
+/** AppError: the repository refuses that file, for example because it has archived it. */
 export type Problem = WrongKey | DamagedBackup | AppError
 
-/** A backup in a store, and what its beginning says. */
+/** A backup in a repository, and what its beginning says. */
 export type Examined = StoredBackup &
   (
     | { readonly found: Found; readonly problem?: undefined }
@@ -59,30 +66,33 @@ export type Histories = {
 /** Throws WrongKey, DamagedBackup, NewerData or AppError. */
 export async function findStored(
   name: string,
-  store: BackupStore,
+  repository: BackupRepository,
   key: OperatorKey,
 ): Promise<Found> {
-  const open = (): SealedSource => ({ name, chunks: store.read(name) })
+  const open = (): SealedSource => ({ name, chunks: repository.read(name) })
   return { name, open, manifest: await readManifest(open(), key) }
 }
 
 /** Reads the beginning of each backup, and of each last piece. Throws NewerData or AppError. */
-export async function readHistories(store: BackupStore, key: OperatorKey): Promise<Histories> {
-  const stored = backupsAmong(await store.list())
+export async function readHistories(
+  repository: BackupRepository,
+  key: OperatorKey,
+): Promise<Histories> {
+  const stored = backupsAmong(await repository.list())
   const examined: Examined[] = []
   for (let at = 0; at < stored.length; at += READS_AT_ONCE) {
     const some = stored.slice(at, at + READS_AT_ONCE)
-    examined.push(...(await Promise.all(some.map((one) => examine(one, store, key)))))
+    examined.push(...(await Promise.all(some.map((one) => examine(one, repository, key)))))
   }
   const open: OpenHistory[] = []
   const closed: History[] = []
   for (const [marketplace, all] of groupBy(examined, (one) => one.marketplace)) {
     const top = all.filter(({ serial, found }) => serial > 0 && found).sort(bySerial)[0]
-    const endOfTop = top?.found && (await endAfter(top.found, store, key))
+    const endOfTop = top?.found && (await endAfter(top.found, repository, key))
     const backups = inTrueOrder(all, endOfTop)
     const newest = backups.find(({ found }) => found)?.found
     const known = newest === top?.found ? endOfTop : undefined
-    const end = newest && (known ?? (await endAfter(newest, store, key)))
+    const end = newest && (known ?? (await endAfter(newest, repository, key)))
     if (newest === undefined || end === undefined) closed.push({ marketplace, backups })
     else open.push({ marketplace, backups, newest, end })
   }
@@ -91,11 +101,11 @@ export async function readHistories(store: BackupStore, key: OperatorKey): Promi
 
 async function examine(
   stored: StoredBackup,
-  store: BackupStore,
+  repository: BackupRepository,
   key: OperatorKey,
 ): Promise<Examined> {
   try {
-    const found = await findStored(stored.name, store, key)
+    const found = await findStored(stored.name, repository, key)
     const { marketplace, takenAt, serial } = found.manifest
     const signed = backupName(marketplace, takenAt, serial, stored)
     if (signed === stored.name) return { ...stored, found }
@@ -162,14 +172,18 @@ function higherFirst(a: readonly number[], b: readonly number[]): number {
   return a.map((value, place) => (b[place] ?? 0) - value).find((step) => step !== 0) ?? 0
 }
 
-async function endAfter({ manifest }: Found, store: BackupStore, key: OperatorKey): Promise<End> {
+async function endAfter(
+  { manifest }: Found,
+  repository: BackupRepository,
+  key: OperatorKey,
+): Promise<End> {
   const { marketplace, serial, takenAt } = manifest
   const atMs = Date.parse(takenAt)
-  const last = serial === 0 ? undefined : (await listPieces(store, marketplace, serial)).at(-1)
+  const last = serial === 0 ? undefined : (await listPieces(repository, marketplace, serial)).at(-1)
   if (last === undefined) return { serial, atMs }
   const { name } = last
   try {
-    const piece = await readPieceManifest({ name, chunks: store.read(name) }, key)
+    const piece = await readPieceManifest({ name, chunks: repository.read(name) }, key)
     if (piece.marketplace !== marketplace || piece.serial !== last.serial) {
       throw new DamagedBackup(`${name} was renamed.`)
     }

@@ -1,32 +1,38 @@
 /**
- * How far a store was when a restore looked at it. The restore sees nothing that has arrived later,
- * so it comes to the same result when it is repeated after an interruption.
+ * How far a repository was when a restore looked at it. The restore sees nothing that has arrived
+ * later, so it comes to the same result when it is repeated after an interruption.
  */
-import { backupsAmong, listPieces, type StoredFile, serialOfPiece } from '../backup/store/names.ts'
-import type { BackupStore } from '../backup/store/store.ts'
+import {
+  backupsAmong,
+  listPieces,
+  type StoredFile,
+  serialOfPiece,
+} from '../backup/repository/names.ts'
+import type { BackupRepository } from '../backup/repository/repository.ts'
 
 /** For each marketplace, the highest serial of its backups and pieces. */
 export type Horizon = Readonly<Record<string, number>>
 
 type Named = { readonly marketplace: string; readonly serial: number }
 
-/** `known`: a backup that may be outside the store. Rejects with an AppError. */
-export async function readHorizon(store: BackupStore, known?: Named): Promise<Horizon> {
+/** `known`: a backup that may be outside the repository. Rejects with an AppError. */
+export async function readHorizon(repository: BackupRepository, known?: Named): Promise<Horizon> {
   const horizon: Record<string, number> = {}
   for (const { marketplace, serial } of [
-    ...backupsAmong(await store.list()),
+    ...backupsAmong(await repository.list()),
     ...[known ?? []].flat(),
   ]) {
     horizon[marketplace] = Math.max(horizon[marketplace] ?? 0, serial)
   }
   for (const [marketplace, serial] of Object.entries(horizon)) {
-    horizon[marketplace] = (await listPieces(store, marketplace, serial)).at(-1)?.serial ?? serial
+    horizon[marketplace] =
+      (await listPieces(repository, marketplace, serial)).at(-1)?.serial ?? serial
   }
   return horizon
 }
 
-/** The store without the backups and pieces beyond the horizon, or of other marketplaces. */
-export function storeUpTo(store: BackupStore, horizon: Horizon): BackupStore {
+/** The repository without the backups and pieces beyond the horizon, or of other marketplaces. */
+export function repositoryUpTo(repository: BackupRepository, horizon: Horizon): BackupRepository {
   const isWithin = (file: StoredFile): boolean => {
     const [backup] = backupsAmong([file])
     return Object.entries(horizon).some(([marketplace, last]) => {
@@ -36,11 +42,11 @@ export function storeUpTo(store: BackupStore, horizon: Horizon): BackupStore {
     })
   }
   return {
-    place: store.place,
-    list: async (prefix, after) => (await store.list(prefix, after)).filter(isWithin),
-    read: (name) => store.read(name),
-    write: (name, chunks, aboutBytes) => store.write(name, chunks, aboutBytes),
-    remove: (name) => store.remove(name),
-    removeUnfinished: (isAbandoned) => store.removeUnfinished(isAbandoned),
+    place: repository.place,
+    list: async (prefix, after) => (await repository.list(prefix, after)).filter(isWithin),
+    read: (name) => repository.read(name),
+    write: (name, chunks, aboutBytes) => repository.write(name, chunks, aboutBytes),
+    remove: (name) => repository.remove(name),
+    removeUnfinished: (isAbandoned) => repository.removeUnfinished(isAbandoned),
   }
 }

@@ -15,7 +15,7 @@ import { gapSince } from '../backup/lost-time.ts'
 import { inBatches } from '../backup/payments.ts'
 import { readBackup, readHeader } from '../backup/read.ts'
 import { DamagedBackup } from '../backup/sealed/encrypted-tar.ts'
-import type { BackupStore } from '../backup/store/store.ts'
+import type { BackupRepository } from '../backup/repository/repository.ts'
 import { adviceAfter, type Found } from './find.ts'
 import type { Source, Wanted } from './source.ts'
 import { unpack, type Unpacking } from './unpack.ts'
@@ -29,7 +29,7 @@ export type Moment = {
   readonly atMs: number
   /** Of its plain file. */
   readonly fileId: string
-  /** Only if `--until` leaves out something that the store has. */
+  /** Only if `--until` leaves out something that the repository has. */
   readonly rewound: Rewound | undefined
 }
 
@@ -39,7 +39,7 @@ type Rewound = Omit<Later, 'payments'> & {
   readonly unchecked: Unchecked | undefined
 }
 
-type Options = Pick<Wanted, 'key' | 'store'> & {
+type Options = Pick<Wanted, 'key' | 'repository'> & {
   readonly path: string
   readonly signal: AbortSignal
   /** The operator's command without the backup's name and `--until`. */
@@ -49,7 +49,7 @@ type Options = Pick<Wanted, 'key' | 'store'> & {
 /** Writes it to `path`. Throws UsageError, AppError, or the error of the file system. */
 export async function reachMoment({ found, changes }: Source, options: Options): Promise<Moment> {
   const { key, path, signal } = options
-  const unpacking = { key, path, signal, store: undefined, ...changes }
+  const unpacking = { key, path, signal, repository: undefined, ...changes }
   const rolled = await unpack(found, unpacking).catch(async (error) => {
     throw await withAdvice(error, found, options)
   })
@@ -86,7 +86,7 @@ function aboutChanges({ found, changes }: Source, rolled: Rolled): string[] {
 }
 
 async function withAdvice(error: unknown, found: Found, options: Options): Promise<unknown> {
-  const { store, key, command } = options
+  const { repository, key, command } = options
   if (error instanceof DamagedChanges) {
     const { message, soundUntilMs } = error
     return new UsageError(`${message}
@@ -94,11 +94,11 @@ Nothing was changed. If you have another copy of the store, take the file from t
 To restore what is sound, and lose the rest:
   ${command} ${shellWord(found.name)} --until ${new Date(soundUntilMs).toISOString()}`)
   }
-  if (!(error instanceof DamagedBackup) || store === undefined) return error
-  return new UsageError(`${error.message}\n${await adviceAfter(found, store, key)}`)
+  if (!(error instanceof DamagedBackup) || repository === undefined) return error
+  return new UsageError(`${error.message}\n${await adviceAfter(found, repository, key)}`)
 }
 
-type Given = Omit<Unpacking, 'untilMs'> & { readonly store: BackupStore }
+type Given = Omit<Unpacking, 'untilMs'> & { readonly repository: BackupRepository }
 
 /**
  * Makes the backup of an earlier moment fit to go back to: it gets the payments of the end.
@@ -163,8 +163,8 @@ function assumedAgeMs(aheadMs: number): number {
 
 /**
  * How many ids to leave out. It counts from the backup, so that it also passes the ids of an earlier
- * restore of that backup alone. And it passes all that the end of the store is known to have given
- * out. Throws UsageError if the backup seems to be centuries old.
+ * restore of that backup alone. And it passes all that the end of the repository is known to have
+ * given out. Throws UsageError if the backup seems to be centuries old.
  */
 export function gapFor({ manifest }: Found, { atMs, rewound }: Moment, nowMs = Date.now()): number {
   const sinceMs = Math.min(Date.parse(manifest.takenAt), atMs)

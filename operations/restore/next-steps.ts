@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { Carried } from '../backup/sealed/carried.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { StoreConfig } from '../cluster/config/backups.ts'
+import type { RepositoryConfig } from '../cluster/config/backups.ts'
 import { type Installation, serviceFiles, typed, writeServiceFiles } from '../init/files.ts'
 import { messageOf } from '../../common/errors.ts'
 import { lostTotalText } from '../../common/lost-payments.ts'
@@ -27,7 +27,7 @@ type Restored = Outcome & {
   /** Of the lists of what `--until` has undone. */
   readonly undonePath: string | undefined
   /** Where the backups go from now on. */
-  readonly store: StoreConfig | undefined
+  readonly repository: RepositoryConfig | undefined
 }
 
 /** `settings`: all that `.env` has now. It writes the unit and the Caddyfile of a public shop. */
@@ -123,12 +123,13 @@ function serviceSteps(installation: Installation): Step[] {
   }
 }
 
-function backupStep({ store }: Restored): Step {
-  if (store === undefined) return ['No backups are made. Set them up: docs/operating/backup.md']
-  if (store.kind === 'folder' && !existsSync(store.path)) {
-    return [`Before that start, create or mount ${store.path}, where the backups go.`]
+function backupStep({ repository }: Restored): Step {
+  if (repository === undefined)
+    return ['No backups are made. Set them up: docs/operating/backup.md']
+  if (repository.kind === 'folder' && !existsSync(repository.path)) {
+    return [`Before that start, create or mount ${repository.path}, where the backups go.`]
   }
-  const place = store.kind === 'folder' ? store.path : store.bucket.url
+  const place = repository.kind === 'folder' ? repository.path : repository.bucket.url
   return [`Backups go on, to ${place}. Take the key file off this machine again.`]
 }
 

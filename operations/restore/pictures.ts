@@ -13,9 +13,9 @@ import { say } from '../../roles/cli/output.ts'
 import type { Totals } from '../backup/file.ts'
 import { neededPictures, type PictureGroup } from '../backup/pictures/groups.ts'
 import { type Copies, copiesIn } from '../backup/pictures/sealed.ts'
-import { openStoreToRestore } from '../backup/store/open.ts'
+import { openRepositoryToRestore } from '../backup/repository/open.ts'
 
-/** `key`: if the backup is encrypted. `store` defaults to that in the backup's settings. */
+/** `key`: if the backup is encrypted. `repository` defaults to that in the backup's settings. */
 export type PictureSource = { readonly [Name in keyof Copies]?: Copies[Name] | undefined }
 
 /**
@@ -30,8 +30,8 @@ export async function restorePictures(
   const tables = Object.entries(totals)
   if (!tables.some(([table, rows]) => table.endsWith('.picture_objects') && rows > 0)) return
   const { backups } = cluster.config
-  const { key, store = backups && openStoreToRestore(backups.store) } = source
-  const copies = store && key && { store, key }
+  const { key, repository = backups && openRepositoryToRestore(backups.repository) } = source
+  const copies = repository && key && { repository, key }
   const rehearses = isRehearsal(cluster.directory)
   let count = 0
   const done = progress.begin(() => `Checking the pictures: ${count}`)

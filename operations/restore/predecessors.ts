@@ -1,16 +1,16 @@
 /**
- * Which marketplaces in a store were replaced by which. A restored one has a new id, so the backups
- * from before the restore stay beside its own.
+ * Which marketplaces in a repository were replaced by which. A restored one has a new id, so the
+ * backups from before the restore stay beside its own.
  */
 import { AppError } from '../../common/errors.ts'
 import { NewerData } from '../../common/newer-data.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Manifest } from '../backup/sealed/archive.ts'
 import type { OperatorKey } from '../backup/sealed/keys.ts'
-import { openStoreToRestore } from '../backup/store/open.ts'
-import { hasGoneOn, type Predecessor, savePredecessors } from '../backup/store/predecessors.ts'
-import type { BackupStore } from '../backup/store/store.ts'
-import type { StoreConfig } from '../cluster/config/backups.ts'
+import { openRepositoryToRestore } from '../backup/repository/open.ts'
+import { hasGoneOn, type Predecessor, savePredecessors } from '../backup/repository/predecessors.ts'
+import type { BackupRepository } from '../backup/repository/repository.ts'
+import type { RepositoryConfig } from '../cluster/config/backups.ts'
 import {
   type Found,
   type Histories,
@@ -95,31 +95,31 @@ function resembles(later: Manifest, earlier: Manifest): boolean {
 }
 
 type Way = {
-  /** The store has chosen the backup for a moment in the past of its newest marketplace. */
+  /** The repository has chosen the backup for a moment in the past of its newest marketplace. */
   readonly goesBack?: boolean
 }
 
 type Restore = Way & {
   readonly dataDir: string
   readonly key: OperatorKey
-  /** The store from which it has restored, without what has arrived since it looked. */
-  readonly seen: BackupStore | undefined
+  /** The repository from which it has restored, without what has arrived since it looked. */
+  readonly seen: BackupRepository | undefined
   /** Where the backups go from now on. */
-  readonly next: StoreConfig
+  readonly next: RepositoryConfig
 }
 
 /**
  * Call it at the end of a restore from `found`, but not of a rehearsal. The restored marketplace can
- * then thin out the backups that it has come from. It notes nothing if the store cannot be read.
- * Throws the error of the file system.
+ * then thin out the backups that it has come from. It notes nothing if the repository cannot be
+ * read. Throws the error of the file system.
  */
 export async function rememberPredecessors(
   found: Found,
   { dataDir, key, seen, next, ...way }: Restore,
 ): Promise<void> {
   try {
-    const whole = openStoreToRestore(next, { warn: (sentence) => say(`warning: ${sentence}`) })
-    // After a restore from a file or a copy, all that the store has is replaced on purpose.
+    const whole = openRepositoryToRestore(next, { warn: (sentence) => say(`warning: ${sentence}`) })
+    // After a restore from a file or a copy, all that the repository has is replaced on purpose.
     const histories = await readHistories(seen?.place === whole.place ? seen : whole, key)
     savePredecessors(dataDir, predecessorsAfter(found.manifest, histories, way))
   } catch (error) {

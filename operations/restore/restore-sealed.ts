@@ -5,7 +5,7 @@
  * last.
  */
 import type { Cluster } from '../cluster/cluster.ts'
-import { storeConfig } from '../cluster/config/backups.ts'
+import { repositoryConfig } from '../cluster/config/backups.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 import { keepSecret } from '../cluster/secrets/keep.ts'
 import { markPublic } from '../cluster/directory/public-mark.ts'
@@ -121,8 +121,8 @@ async function finish(job: Job, outcome: Outcome, options: SealedOptions): Promi
   const { atMs: momentMs, rewound } = moment
   const undonePath = rewound && saveUndone(directory, rewound, { ...config, momentMs })
   const settings = { ...plan.added, ...settingsAtStart() }
-  // The shell of this command may name a copy of the store.
-  const next = config.backups && storeConfig(new ConfigReader(settings)).store
+  // The shell of this command may name a copy of the repository.
+  const next = config.backups && repositoryConfig(new ConfigReader(settings)).repository
   if (!options.rehearse) {
     addToFile(settingsPath, plan.added, `Restored from the backup of ${takenAt}.`)
     keepSecret(directory)
@@ -134,7 +134,7 @@ async function finish(job: Job, outcome: Outcome, options: SealedOptions): Promi
   const exitCode = reportAudit(outcome.audit)
   const left = options.rehearse
     ? afterRehearsal(cluster, carried, undonePath)
-    : afterRestore(cluster, settings, { ...outcome, moment, undonePath, store: next })
+    : afterRestore(cluster, settings, { ...outcome, moment, undonePath, repository: next })
   unmarkRestore(directory)
   say(`\n${left}`)
   return exitCode

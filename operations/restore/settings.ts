@@ -35,8 +35,8 @@ export type Plan = {
 const listening = [...addressVariables, 'OFFICE_SERVERS'].filter(
   (name) => name !== 'PRODUCT_GROUPS',
 )
-const storePlaces = ['BACKUP_DIR', 'BACKUP_S3_URL']
-const isOfStore = (name: string): boolean => /^BACKUP_(DIR$|S3_)/.test(name)
+const repositoryPlaces = ['BACKUP_DIR', 'BACKUP_S3_URL']
+const isOfRepository = (name: string): boolean => /^BACKUP_(DIR$|S3_)/.test(name)
 
 /** A sentence for each setting of this machine with which the data would not work. */
 export function misfits({ settings, shape }: Carried, { file, shell }: Local): string[] {
@@ -78,13 +78,13 @@ export async function planSettings(
   if (isElsewhere)
     changes.push('The addresses in the backup are those of other machines, and are left out.')
   const movesProcesses = isElsewhere || hasOwnPorts || listening.some((name) => name in here)
-  const movesStore = storePlaces.some((name) => name in here && here[name] !== old[name])
+  const movesRepository = repositoryPlaces.some((name) => name in here && here[name] !== old[name])
   const isLeftOut = (name: string): boolean =>
     (movesProcesses && (listening.includes(name) || name === 'GROUP_MULTICAST')) ||
-    (movesStore && isOfStore(name))
+    (movesRepository && isOfRepository(name))
   const kept = Object.entries(old).filter(([name]) => !isLeftOut(name))
   // The next start may be in another shell, or a service.
-  const fromShell = Object.entries(shell).filter(([name]) => name in old || isOfStore(name))
+  const fromShell = Object.entries(shell).filter(([name]) => name in old || isOfRepository(name))
   const added = Object.fromEntries(
     [...kept, ...fromShell].filter(([name]) => !(name in local.file)),
   )
@@ -109,16 +109,17 @@ export async function planSettings(
 }
 
 /**
- * The settings of the shell, without a store that is only read. It is such a copy if `.env` names
- * another, or if the shell has emptied the variable of the backup's own.
+ * The settings of the shell, without a repository that is only read. It is such a copy if `.env`
+ * names another, or if the shell has emptied the variable of the backup's own.
  */
 function withoutCopy(local: Local, old: Settings): Settings {
   const [file, shell] = [portableSettings(local.file), portableSettings(local.shell)]
   const isOverridden = (name: string): boolean =>
     name in file ? file[name] !== shell[name] : name in old && local.shell[name] === ''
-  if (!storePlaces.some((name) => name in shell) || !storePlaces.some(isOverridden)) return shell
+  if (!repositoryPlaces.some((name) => name in shell) || !repositoryPlaces.some(isOverridden))
+    return shell
   const isOfCopy = (name: string): boolean =>
-    'BACKUP_S3_URL' in shell ? isOfStore(name) : name === 'BACKUP_DIR'
+    'BACKUP_S3_URL' in shell ? isOfRepository(name) : name === 'BACKUP_DIR'
   return Object.fromEntries(Object.entries(shell).filter(([name]) => !isOfCopy(name)))
 }
 

@@ -2,27 +2,30 @@
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import type { OperatorKey } from '../backup/sealed/keys.ts'
-import type { BackupStore } from '../backup/store/store.ts'
+import type { BackupRepository } from '../backup/repository/repository.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 import { unfinishedRestore } from '../cluster/directory/unfinished-restore.ts'
-import { type Found, findBefore, findNamed, findNewest, requireStore } from './find.ts'
-import { type Horizon, readHorizon, storeUpTo } from './horizon.ts'
+import { type Found, findBefore, findNamed, findNewest, requireRepository } from './find.ts'
+import { type Horizon, readHorizon, repositoryUpTo } from './horizon.ts'
 import { timeWithZone, type Until } from './until/time.ts'
 
 export type Wanted = {
-  /** A file, or a name in the store. Default: the newest backup there, or the last before `until`. */
+  /**
+   * A file, or a name in the repository. Default: the newest backup there, or the last before
+   * `until`.
+   */
   readonly backup: string | undefined
   /** Without it, a backup that is named is restored as it is. */
   readonly until: Until | undefined
   /** Accounts that operators have deleted after `until` come back. */
   readonly undelete: boolean
   readonly key: OperatorKey
-  readonly store: BackupStore | undefined
+  readonly repository: BackupRepository | undefined
 }
 
 export type Changes = {
   /** It has nothing beyond the horizon. */
-  readonly store: BackupStore
+  readonly repository: BackupRepository
   readonly horizon: Horizon
   /** Undefined: all of them. */
   readonly untilMs: number | undefined
@@ -39,16 +42,18 @@ export async function findSource(directory: ClusterDirectory, wanted: Wanted): P
 
 const msOf = (until: Until | undefined): number | undefined => (until === 'now' ? undefined : until)
 
-async function choose({ backup, until, key, store: given }: Wanted): Promise<Source> {
+async function choose({ backup, until, key, repository: given }: Wanted): Promise<Source> {
   const named = backup === undefined ? undefined : await findNamed(backup, given, key)
   if (named !== undefined && until === undefined) return { found: named, changes: undefined }
-  const whole = requireStore(given)
+  const whole = requireRepository(given)
   const untilMs = msOf(until)
   const horizon = await readHorizon(whole, named?.manifest)
-  const store = storeUpTo(whole, horizon)
+  const repository = repositoryUpTo(whole, horizon)
   const found =
     named ??
-    (await (untilMs === undefined ? findNewest(store, key) : findBefore(store, key, untilMs)))
+    (await (untilMs === undefined
+      ? findNewest(repository, key)
+      : findBefore(repository, key, untilMs)))
   const takenAtMs = Date.parse(found.manifest.takenAt)
   if (untilMs !== undefined && untilMs < takenAtMs) {
     throw new UsageError(
@@ -56,7 +61,7 @@ async function choose({ backup, until, key, store: given }: Wanted): Promise<Sou
         'name, and the restore finds the right one.',
     )
   }
-  return { found, changes: { store, horizon, untilMs } }
+  return { found, changes: { repository, horizon, untilMs } }
 }
 
 /** Undefined: no restore has begun to fill this directory. */
@@ -64,8 +69,8 @@ function resume(directory: ClusterDirectory, wanted: Wanted): Promise<Source> | 
   const mark = unfinishedRestore(directory)
   if (!mark?.decided) return undefined
   const { horizon, untilMs, undelete } = mark.decided
-  const { backup = mark.backup, until, key, store } = wanted
-  return findNamed(backup, store, key).then((found) => {
+  const { backup = mark.backup, until, key, repository } = wanted
+  return findNamed(backup, repository, key).then((found) => {
     if (found.manifest.sha256 !== mark.backupId) {
       throw halfRestored(directory, `from another backup, ${mark.backup}`, 'name it instead')
     }
@@ -76,7 +81,11 @@ function resume(directory: ClusterDirectory, wanted: Wanted): Promise<Source> | 
     if (wanted.undelete && !undelete) {
       throw halfRestored(directory, 'without the deleted accounts', 'leave out --undelete')
     }
-    const changes = horizon && { store: storeUpTo(requireStore(store), horizon), horizon, untilMs }
+    const changes = horizon && {
+      repository: repositoryUpTo(requireRepository(repository), horizon),
+      horizon,
+      untilMs,
+    }
     return { found, changes }
   })
 }

@@ -6,13 +6,13 @@ import { type Rolled, rollForward } from '../backup/changes/roll-forward.ts'
 import { unseal } from '../backup/sealed/archive.ts'
 import { DamagedBackup } from '../backup/sealed/encrypted-tar.ts'
 import type { OperatorKey } from '../backup/sealed/keys.ts'
-import type { BackupStore } from '../backup/store/store.ts'
+import type { BackupRepository } from '../backup/repository/repository.ts'
 import type { Found } from './find.ts'
 
 export type Unpacking = {
   readonly key: OperatorKey
   /** Where the changes are. Undefined: it is to be exactly the backup. */
-  readonly store: BackupStore | undefined
+  readonly repository: BackupRepository | undefined
   /** Its folder also takes the temporary files. */
   readonly path: string
   readonly untilMs?: number | undefined
@@ -21,7 +21,7 @@ export type Unpacking = {
 
 /** Throws DamagedBackup, DamagedChanges, AppError, or the error of the file system. */
 export async function unpack(found: Found, options: Unpacking): Promise<Rolled> {
-  const { key, store, path, untilMs, signal } = options
+  const { key, repository, path, untilMs, signal } = options
   const workFolder = dirname(path)
   let doing = 'Decrypting the backup'
   using _progress = progress.during(() => doing)
@@ -31,7 +31,8 @@ export async function unpack(found: Found, options: Unpacking): Promise<Rolled> 
     throw new DamagedBackup(`${found.name} was replaced while it was read.`)
   }
   signal.throwIfAborted()
-  if (store === undefined) return { reachedAtMs: Date.parse(takenAt), serial, pieces: 0, totals }
+  if (repository === undefined)
+    return { reachedAtMs: Date.parse(takenAt), serial, pieces: 0, totals }
   doing = 'Applying the changes since the backup'
-  return await rollForward({ found, store, key, path, workFolder, untilMs, signal })
+  return await rollForward({ found, repository, key, path, workFolder, untilMs, signal })
 }

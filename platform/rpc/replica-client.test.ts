@@ -256,11 +256,11 @@ describe('a call that fails at one replica', () => {
     ['no other replica after a timeout of the object store', { storeTimedOut: true }, 1],
   ])('asks %s', async (_, more, expected) => {
     let asked = 0
-    const lacksStore = async () => {
+    const lacksBucket = async () => {
       asked += 1
       throw new AppError('OVERLOADED', { details: { pictureStore: true, ...more } })
     }
-    const client = connect([(await serve(lacksStore)).port, (await serve(lacksStore)).port])
+    const client = connect([(await serve(lacksBucket)).port, (await serve(lacksBucket)).port])
     const call = client.call('Say', {}, within(60_000))
     await expect(call).rejects.toMatchObject({ definite: true, details: { pictureStore: true } })
     expect(asked).toBe(expected)

@@ -9,7 +9,7 @@ import type { PictureGroup } from '../../operations/backup/pictures/groups.ts'
 import { copiesIn } from '../../operations/backup/pictures/sealed.ts'
 import { unseal } from '../../operations/backup/sealed/archive.ts'
 import { readKeyFile } from '../../operations/backup/sealed/keys.ts'
-import { openFolderStore } from '../../operations/backup/store/folder.ts'
+import { openFolderRepository } from '../../operations/backup/repository/folder.ts'
 import { parseMachineKey } from '../../operations/cluster/config/backup-key.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
@@ -60,7 +60,7 @@ it('a piece opens whole', async () => {
 
 it('the copy of a picture is found by its name, and opens whole', async () => {
   const key = await readKeyFile(join(folder, 'made-up-key.txt'))
-  const store = openFolderStore(assetPath('test/formats/picture-1'))
+  const store = openFolderRepository(assetPath('test/formats/picture-1'))
   const getBinding = async () => ({ marketplace: '0123456789ab', former: [] })
   const copyOf = await copiesIn({ store, key }, [{ getBinding } as unknown as PictureGroup])
   const bytes = Buffer.from('the picture')

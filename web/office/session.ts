@@ -11,7 +11,7 @@ import { office, site } from './office.ts'
 
 type Holder = { readonly token: string; readonly username: string }
 
-const store = stored<Holder>('operator')
+const storage = stored<Holder>('operator')
 
 /** A username. It stays when the session ends without a logout. */
 export const operator = signal<string | undefined>(undefined)
@@ -33,12 +33,12 @@ function use(holder: Holder | undefined): void {
 }
 
 function keep(holder: Holder | undefined): void {
-  store.write(holder)
+  storage.write(holder)
   use(holder)
 }
 
-use(store.read())
-store.watch(() => use(store.read()))
+use(storage.read())
+storage.watch(() => use(storage.read()))
 
 export async function logIn(request: LoginRequest): Promise<void> {
   const session = await office.login(request)

@@ -11,7 +11,7 @@ import { Command } from 'commander'
 import { newKey } from '../../../operations/backup/sealed/keys.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
-import { startSeaweed } from '../../../platform/object-store/seaweed.ts'
+import { startSeaweed } from '../../../platform/s3/seaweed.ts'
 import { basePortOption, benchmark, newScope, type Report, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
 import { NewCluster, smallestFlags } from '../marketplace/cluster.ts'
@@ -43,7 +43,7 @@ async function compare(flags: Flags, { signal, stops }: Scope): Promise<Report> 
   say('Starting SeaweedFS ...')
   const weed = await startSeaweed(folder, flags.basePort + portsApart)
   stops.defer(() => weed.stop())
-  const store = {
+  const repository = {
     BACKUP_S3_URL: weed.settings.PICTURES_S3_URL,
     BACKUP_S3_ACCESS_KEY: weed.settings.PICTURES_S3_ACCESS_KEY,
     BACKUP_S3_SECRET_KEY: weed.settings.PICTURES_S3_SECRET_KEY,
@@ -60,7 +60,7 @@ async function compare(flags: Flags, { signal, stops }: Scope): Promise<Report> 
       orders: part(flags.orders),
       photos: part(flags.photos),
     }
-    const runs = await measure({ ...flags, ...size }, store, signal)
+    const runs = await measure({ ...flags, ...size }, repository, signal)
     const all = (name: Exclude<keyof Run, 'size'>): number[] => runs.map((run) => run[name])
     peaks.push(median(all('peakBytes')))
     failed += sum(all('failed'))
@@ -81,7 +81,7 @@ async function compare(flags: Flags, { signal, stops }: Scope): Promise<Report> 
   return { paragraphs: [machineLine(), table(header, rows), ratio], isFailed: failed > 0 }
 }
 
-async function measure(flags: Flags, store: Environment, signal: AbortSignal): Promise<Run[]> {
+async function measure(flags: Flags, repository: Environment, signal: AbortSignal): Promise<Run[]> {
   await using scope = newScope(signal)
   // A comparison of all rows would slow down some runs of the large marketplace.
   const settings = { GROUP_CHECK_INTERVAL_MS: '0' }
@@ -94,7 +94,7 @@ async function measure(flags: Flags, store: Environment, signal: AbortSignal): P
     say(`Backup ${runs.length + 1} ...`)
     let taken = { peakBytes: 0, tookMs: 0, size: '' }
     const measuredMs = async (): Promise<void> => {
-      taken = await backUp({ ...cluster.environment, ...store }, signal)
+      taken = await backUp({ ...cluster.environment, ...repository }, signal)
     }
     const { toTheEnd } = await crowd.run({ warmUpMs: 3_000, measuredMs, signal })
     runs.push({ ...taken, calls: toTheEnd.all.calls, failed: toTheEnd.errorCount })

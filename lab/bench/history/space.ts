@@ -11,7 +11,7 @@ import { Command } from 'commander'
 import { backup } from '../../../operations/backup/backup.ts'
 import type { Line } from '../../../operations/backup/file.ts'
 import { seedGenerated } from '../../../operations/demo/seed.ts'
-import { startSeaweed } from '../../../platform/object-store/seaweed.ts'
+import { startSeaweed } from '../../../platform/s3/seaweed.ts'
 import { basePortOption, benchmark, newScope, type Report, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
 import { NewCluster, smallestFlags, type Target } from '../marketplace/cluster.ts'
@@ -42,7 +42,7 @@ type Surroundings = {
   /** For backups. */
   readonly folder: string
   /** The settings for the object store. */
-  readonly store: Readonly<Record<string, string>>
+  readonly s3Settings: Readonly<Record<string, string>>
 }
 
 async function measure(given: Flags, { signal, stops }: Scope): Promise<Report> {
@@ -51,7 +51,7 @@ async function measure(given: Flags, { signal, stops }: Scope): Promise<Report> 
   say('Starting SeaweedFS ...')
   const weed = await startSeaweed(folder, given.basePort + portsApart)
   stops.defer(() => weed.stop())
-  const surroundings = { folder, store: weed.settings }
+  const surroundings = { folder, s3Settings: weed.settings }
   const each = await measureEach(given, surroundings, signal)
   say(each)
   const whole = await measureWhole(given, surroundings, signal)
@@ -61,7 +61,7 @@ async function measure(given: Flags, { signal, stops }: Scope): Promise<Report> 
 /** Everything goes through REST here, because copies of rows would compress too well. */
 async function measureEach(
   { sample, basePort }: Flags,
-  { folder, store }: Surroundings,
+  { folder, s3Settings }: Surroundings,
   signal: AbortSignal,
 ): Promise<string> {
   await using scope = newScope(signal)
@@ -91,7 +91,7 @@ async function measureEach(
   await add('order', sample, () => placeOrders(target, sample, signal))
   await add('photo in the rows', inRows.length, () => uploadPhotos(target, inRows, signal))
   await cluster.stop()
-  await cluster.start(basePort, store)
+  await cluster.start(basePort, s3Settings)
   await add('photo in the bucket', sample, () => uploadPhotos(target, inBucket, signal))
   const header = ['products replica', 'customers replica', 'export', 'backup']
   return table(['bytes for each', 'count', ...header], rows)
@@ -99,11 +99,11 @@ async function measureEach(
 
 async function measureWhole(
   { items, orders, photos, basePort }: Flags,
-  { folder, store }: Surroundings,
+  { folder, s3Settings }: Surroundings,
   signal: AbortSignal,
 ): Promise<string> {
   await using scope = newScope(signal)
-  const cluster = new NewCluster(scope, { flags, settings: store })
+  const cluster = new NewCluster(scope, { flags, settings: s3Settings })
   const target = await startFilled(cluster, { items, orders, photos: 0, basePort }, signal)
   const read = async (): Promise<number[]> => {
     say('Making a backup ...')

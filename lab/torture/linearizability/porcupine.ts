@@ -25,7 +25,7 @@ function historyOf(lines: readonly Line[]): Operation<Input, Output>[] {
   })
 }
 
-const store = (initial: string): Model<string, Input, Output> => ({
+const register = (initial: string): Model<string, Input, Output> => ({
   initial,
   describe: (state) => state,
   step(state, { f, value }, output) {
@@ -45,7 +45,7 @@ function linesOf(path: string, pattern: RegExp): Line[] {
 
 function checkEtcd(path: string): Verdict {
   const pattern = /util - (?<client>\d+)\s+:(?<type>\w+)\s+:(?<f>\w+)\s+(?<value>.*\S)/g
-  return check(store('nil'), historyOf(linesOf(path, pattern)))
+  return check(register('nil'), historyOf(linesOf(path, pattern)))
 }
 
 function checkKeys(path: string): Verdict {
@@ -55,7 +55,7 @@ function checkKeys(path: string): Verdict {
   let verdict: Verdict = 'linearizable'
   for (const key of new Set(history.map(({ input }) => input.key))) {
     const own = history.filter(({ input }) => input.key === key)
-    const found = check(store(''), own)
+    const found = check(register(''), own)
     if (found === 'not linearizable') return found
     if (found === 'undecided') verdict = found
   }

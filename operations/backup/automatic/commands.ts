@@ -3,7 +3,7 @@ import { existsSync, fstatSync } from 'node:fs'
 import { createKeyFile, readKeyFile } from '../sealed/keys.ts'
 import { marketplaceIdOf } from './marketplace.ts'
 import { listUnlessMissing, rememberAsUsed } from './missing-disk.ts'
-import { openStore } from '../store/open.ts'
+import { openRepository } from '../repository/open.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { formatDuration, formatSize } from '../../cluster/format.ts'
 import { readStatus } from '../../cluster/status/status.ts'
@@ -30,27 +30,30 @@ export async function backUpNow(cluster: Cluster, { isNewDisk = false } = {}): P
   }
   const stopping = new AbortController()
   const { signal } = stopping
-  const store = openStore(config.store, signal)
-  // A store that is wrong should not cost the marketplace a pause.
-  const listing = isNewDisk ? store.list() : listUnlessMissing({ cluster, config, store })
-  await listing.finally(progress.begin(() => `Asking ${store.place}`))
+  const repository = openRepository(config.repository, signal)
+  // A repository that is wrong should not cost the marketplace a pause.
+  const listing = isNewDisk ? repository.list() : listUnlessMissing({ cluster, config, repository })
+  await listing.finally(progress.begin(() => `Asking ${repository.place}`))
   const marketplace = await waitForId(cluster)
   if (marketplace === undefined) {
     const message = `The customers group takes no writes.\n${await adviceOnGroups(cluster)}`
     throw new AppError('UNAVAILABLE', { message })
   }
-  const taking = takeBackup({ cluster, config, store, marketplace, signal }, { isAutomatic: false })
+  const taking = takeBackup(
+    { cluster, config, repository, marketplace, signal },
+    { isAutomatic: false },
+  )
   const stopped = onStop(async () => {
     stopping.abort()
     await taking.catch(() => undefined)
   })
-  const done = progress.begin(() => `Taking a backup into ${store.place}`)
+  const done = progress.begin(() => `Taking a backup into ${repository.place}`)
   const { name, totals, sizeBytes, tookMs, problems } = await taking.finally(() => {
     done()
     stopped()
   })
-  await rememberAsUsed({ cluster, config, store })
-  say(`Stored ${name} in ${store.place}.`)
+  await rememberAsUsed({ cluster, config, repository })
+  say(`Stored ${name} in ${repository.place}.`)
   say(`It has ${summaryOf(totals)}; ${formatSize(sizeBytes)} in ${formatDuration(tookMs)}.`)
   for (const problem of problems) say(problem)
   if (await isStoredWithData({ cluster, config })) {

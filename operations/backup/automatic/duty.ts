@@ -1,6 +1,7 @@
 /**
  * The duty `backups`. It takes a backup when schedule.ts says that one is due, and when the changes
- * cannot follow the last one. Between the backups, it sends changes and pictures into the store.
+ * cannot follow the last one. Between the backups, it sends changes and pictures into the
+ * repository.
  */
 import { randomInt } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
@@ -19,9 +20,9 @@ import { sendChanges, type Sending } from '../changes/send.ts'
 import type { Look } from '../changes/sender.ts'
 import { callAllGroups } from '../group-calls.ts'
 import { followPictures } from '../pictures/follow.ts'
-import { noteName, readNotes, writeNote } from '../store/machines.ts'
-import { backupsAmong } from '../store/names.ts'
-import { openStore } from '../store/open.ts'
+import { noteName, readNotes, writeNote } from '../repository/machines.ts'
+import { backupsAmong } from '../repository/names.ts'
+import { openRepository } from '../repository/open.ts'
 import { marketplaceIdOf } from './marketplace.ts'
 import { beginRemembering, listUnlessMissing, rememberAsUsed } from './missing-disk.ts'
 import { intervalAfter, nextTurn, retryAfterMs, type Turn } from './schedule.ts'
@@ -29,7 +30,7 @@ import { isStoredWithData, type Job, takeBackup } from './take.ts'
 
 /** How often it looks whether the settings have changed. */
 const POLL_MS = 2_000
-/** While the marketplace has no data or takes no writes, or the store cannot be read. */
+/** While the marketplace has no data or takes no writes, or the repository cannot be read. */
 const NOT_YET_MS = 30_000
 /** How often it looks whether the changes need a new backup, and how soon one is tried again. */
 const WISH_POLL_MS = 1_000
@@ -43,10 +44,10 @@ type Round = Pick<Turn, 'intervalMs' | 'tookMs'> & {
 type Setting = Omit<Job, 'marketplace'>
 
 type Duty = Omit<Beside, 'wantBackup'> &
-  Pick<Job, 'store'> & { readonly wish: { isWanted: boolean } }
+  Pick<Job, 'repository'> & { readonly wish: { isWanted: boolean } }
 
 /** Such a try has not paused the marketplace, so the next may follow soon. */
-class StoreIsAway extends Error {}
+class RepositoryIsAway extends Error {}
 
 /** Runs the duty `backups`. With other settings for them, it ends, and is then started again. */
 export async function makeBackups(current: () => Cluster, stop: AbortSignal): Promise<void> {
@@ -57,8 +58,8 @@ export async function makeBackups(current: () => Cluster, stop: AbortSignal): Pr
     if (!isDeepStrictEqual(current().config.backups, config)) outdated.abort()
   }, POLL_MS)
   const signal = anySignal(stop, outdated.signal)
-  const store = openStore(config.store, signal)
-  beginRemembering({ cluster: current(), config, store })
+  const repository = openRepository(config.repository, signal)
+  beginRemembering({ cluster: current(), config, repository })
   const { intervalMs } = config
   const times = { configuredMs: intervalMs, intervalMs, tookMs: 0 }
   let state: BackupsState = { ...times, isOnDataDisk: false }
@@ -79,7 +80,7 @@ export async function makeBackups(current: () => Cluster, stop: AbortSignal): Pr
   const duty = { cluster: current, config, hesitation: randomInt(1_000) / 1_000, signal, report }
   const following = followBackups({ ...duty, wantBackup })
   try {
-    await takeInTurn({ ...duty, store, wish })
+    await takeInTurn({ ...duty, repository, wish })
   } finally {
     clearInterval(watch)
     outdated.abort()
@@ -112,7 +113,7 @@ async function followBackups(beside: Beside): Promise<void> {
     const own = anySignal(signal, stop.signal)
     const ended = followPictures({
       ...{ cluster, config, marketplace, signal: own },
-      store: openStore(config.store, own),
+      repository: openRepository(config.repository, own),
       changed: () => products.next(),
       report: (picturesProblem, picturesWaiting) => report({ picturesProblem, picturesWaiting }),
     })
@@ -166,12 +167,12 @@ class ProductsChanges {
 }
 
 async function takeInTurn(duty: Duty): Promise<void> {
-  const { config, store, signal, wish, report } = duty
+  const { config, repository, signal, wish, report } = duty
   let failures = 0
   let last = notYet(config)
   let isEarly = false
   while (!signal.aborted) {
-    const setting = { cluster: duty.cluster(), config, store, signal }
+    const setting = { cluster: duty.cluster(), config, repository, signal }
     try {
       // A share that hangs does not follow the signal, and must not keep Agora from stopping.
       const round = await unlessAborted(doRound(setting, duty.hesitation), signal)
@@ -182,7 +183,7 @@ async function takeInTurn(duty: Duty): Promise<void> {
       failures += 1
       const problem = `The last backup has failed. ${hideSecrets(messageOf(error))}`
       const waitMs =
-        error instanceof StoreIsAway
+        error instanceof RepositoryIsAway
           ? notYet(config).waitMs
           : retryAfterMs(failures, last.intervalMs)
       last = { ...last, problem, waitMs }
@@ -212,23 +213,23 @@ function notYet({ intervalMs }: BackupsConfig): Round {
 
 /** Undefined: the customers group takes no writes, so nothing is known but what was before. */
 async function doRound(setting: Setting, hesitation: number): Promise<Round | undefined> {
-  const { cluster, config, store } = setting
-  // First, so that a wrong store shows before there is anything to lose.
+  const { cluster, config, repository } = setting
+  // First, so that a wrong repository shows before there is anything to lose.
   const files = await listUnlessMissing(setting).catch((cause: unknown) => {
-    throw new StoreIsAway(messageOf(cause), { cause })
+    throw new RepositoryIsAway(messageOf(cause), { cause })
   })
   const customers = await readStatus(cluster, 'customers')
   const marketplace = marketplaceIdOf(customers)
   if (marketplace === undefined) return undefined
   const name = noteName(marketplace, cluster.directory.path)
-  const notes = await readNotes(store, files, marketplace)
+  const notes = await readNotes(repository, files, marketplace)
   const backups = backupsAmong(files).filter((one) => one.marketplace === marketplace)
   const machine = { name, intervalMs: config.intervalMs, hesitation }
   const { dueAtMs, ...turn } = nextTurn({ backups, notes, nowMs: Date.now() }, machine)
   const own = notes.find((note) => note.name === name)
   const isDue = dueAtMs <= Date.now() || (await needsStream(cluster))
   if (own === undefined || (!isDue && Math.abs(Date.now() - own.writtenAtMs) >= turn.intervalMs)) {
-    await writeNote(store, name, own?.last)
+    await writeNote(repository, name, own?.last)
   }
   await rememberAsUsed(setting)
   if (!isDue) return { ...turn, waitMs: Math.min(dueAtMs - Date.now(), turn.intervalMs) }
@@ -236,7 +237,7 @@ async function doRound(setting: Setting, hesitation: number): Promise<Round | un
   if (backups.length === 0 && !(await hasData(cluster))) return notYet(config)
   const taken = await takeBackup({ ...setting, marketplace }, { isAutomatic: true })
   const { takenAtMs, tookMs, problems } = taken
-  const ofNote = await writeNote(store, name, { takenAtMs, tookMs }).then(
+  const ofNote = await writeNote(repository, name, { takenAtMs, tookMs }).then(
     () => undefined,
     (error) => `The backup is stored, but not the note of this machine. ${messageOf(error)}`,
   )

@@ -3,12 +3,12 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { saveBackupsState, workFolderIn } from '../../cluster/status/backups-state.ts'
-import { openStore } from '../store/open.ts'
+import { openRepository } from '../repository/open.ts'
 import {
   beginRemembering,
   listUnlessMissing,
   rememberAsUsed,
-  type StoreOfMachine,
+  type RepositoryOfMachine,
 } from './missing-disk.ts'
 
 const root = folderForAll()
@@ -16,11 +16,11 @@ const state = { configuredMs: 1, intervalMs: 1, tookMs: 0, isOnDataDisk: false }
 
 function machine(dataDir = mkdtempSync(join(root, 'data-'))) {
   const path = mkdtempSync(join(root, 'disk-'))
-  const store = { kind: 'folder', path } as const
-  const own: StoreOfMachine = {
+  const repository = { kind: 'folder', path } as const
+  const own: RepositoryOfMachine = {
     cluster: { directory: { path: dataDir } },
-    config: { store },
-    store: openStore(store),
+    config: { repository },
+    repository: openRepository(repository),
   }
   return { own, dataDir, path, fill: () => writeFileSync(join(path, 'agora-machine-1.json'), '') }
 }
@@ -51,7 +51,7 @@ it('the folder of a marketplace that has taken backups under 0.5.0 counts as use
 it('files in the folder do not hide that it is no longer a mount', async () => {
   const { own, dataDir, path, fill } = machine()
   beginRemembering(own)
-  const memory = { version: 1, place: own.store.place, isUsed: true, mountPoint: path }
+  const memory = { version: 1, place: own.repository.place, isUsed: true, mountPoint: path }
   writeFileSync(join(workFolderIn(dataDir), 'store.json'), JSON.stringify(memory))
   fill()
   await expect(listUnlessMissing(own)).rejects.toThrow(`no disk is mounted at ${path}`)

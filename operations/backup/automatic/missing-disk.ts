@@ -1,7 +1,7 @@
 /**
  * Notices that the disk of BACKUP_DIR is not mounted. The folder is then an empty one on another
- * disk, where nobody would look for backups. So the data directory remembers the store that is in
- * use, and such a folder is refused if it has lost its files or its mount.
+ * disk, where nobody would look for backups. So the data directory remembers the repository that is
+ * in use, and such a folder is refused if it has lost its files or its mount.
  */
 import { existsSync } from 'node:fs'
 import { opendir, realpath, stat } from 'node:fs/promises'
@@ -13,8 +13,8 @@ import { makePrivateFolder } from '../../../platform/private-folder.ts'
 import { readJson } from '../../../platform/text-file.ts'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
 import { backupsStatePath, workFolderIn } from '../../cluster/status/backups-state.ts'
-import type { StoredFile } from '../store/names.ts'
-import type { BackupStore } from '../store/store.ts'
+import type { StoredFile } from '../repository/names.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 
 const version = 1
 
@@ -29,24 +29,24 @@ const memorySchema = z.object({
 
 type Memory = z.infer<typeof memorySchema>
 
-export type StoreOfMachine = {
+export type RepositoryOfMachine = {
   readonly cluster: { readonly directory: { readonly path: string } }
-  readonly config: Pick<BackupsConfig, 'store'>
-  readonly store: BackupStore
+  readonly config: Pick<BackupsConfig, 'repository'>
+  readonly repository: BackupRepository
 }
 
 export class MissingDisk extends AppError {}
 
-/** Like `store.list()`, but rejects with MissingDisk. */
-export async function listUnlessMissing(own: StoreOfMachine): Promise<StoredFile[]> {
+/** Like `repository.list()`, but rejects with MissingDisk. */
+export async function listUnlessMissing(own: RepositoryOfMachine): Promise<StoredFile[]> {
   await requireDisk(own)
-  const files = await own.store.list()
+  const files = await own.repository.list()
   if (files.length === 0 && usedFolder(own) !== undefined) refuse(own, 'its backups are gone')
   return files
 }
 
 /** Rejects with MissingDisk. It is quick, however many files the folder has. */
-export async function requireDisk(own: StoreOfMachine): Promise<void> {
+export async function requireDisk(own: RepositoryOfMachine): Promise<void> {
   const { path, mountPoint } = usedFolder(own) ?? {}
   if (path === undefined) return
   if (await isAbsent(path)) refuse(own, 'it does not exist')
@@ -56,35 +56,39 @@ export async function requireDisk(own: StoreOfMachine): Promise<void> {
   if (isUnmounted) refuse(own, `no disk is mounted at ${mountPoint}`)
 }
 
-function usedFolder(own: StoreOfMachine): (Memory & { readonly path: string }) | undefined {
-  const { store } = own.config
-  if (store.kind !== 'folder') return undefined
+function usedFolder(own: RepositoryOfMachine): (Memory & { readonly path: string }) | undefined {
+  const { repository } = own.config
+  if (repository.kind !== 'folder') return undefined
   const memory = recall(own)
-  return memory.isUsed ? { ...memory, path: store.path } : undefined
+  return memory.isUsed ? { ...memory, path: repository.path } : undefined
 }
 
-function refuse({ store }: StoreOfMachine, reason: string): never {
+function refuse({ repository }: RepositoryOfMachine, reason: string): never {
   const message =
-    `Cannot use ${store.place}: ${reason}. Mount its disk, and backups go on by themselves. ` +
+    `Cannot use ${repository.place}: ${reason}. Mount its disk, and backups go on by themselves. ` +
     'If you have put in a new disk, make that folder on it, and run ./agora backup --now --new-disk'
   throw new MissingDisk('UNAVAILABLE', { message })
 }
 
-/** Call it when the store has files, and listUnlessMissing() or the operator has accepted it. */
-export async function rememberAsUsed(own: StoreOfMachine): Promise<void> {
-  const { store } = own.config
-  const mountPoint = store.kind === 'folder' ? await mountPointOf(store.path) : undefined
-  save(own, { version, place: own.store.place, isUsed: true, mountPoint })
+/**
+ * Call it when the repository has files, and listUnlessMissing() or the operator has accepted it.
+ */
+export async function rememberAsUsed(own: RepositoryOfMachine): Promise<void> {
+  const { repository } = own.config
+  const mountPoint = repository.kind === 'folder' ? await mountPointOf(repository.path) : undefined
+  save(own, { version, place: own.repository.place, isUsed: true, mountPoint })
 }
 
-/** Call it before the first saveBackupsState(), whose file would make any store count as used. */
-export function beginRemembering(own: StoreOfMachine): void {
+/**
+ * Call it before the first saveBackupsState(), whose file would make any repository count as used.
+ */
+export function beginRemembering(own: RepositoryOfMachine): void {
   save(own, recall(own))
 }
 
 const pathIn = (dataDir: string): string => join(workFolderIn(dataDir), 'store.json')
 
-function recall({ cluster, store: { place } }: StoreOfMachine): Memory {
+function recall({ cluster, repository: { place } }: RepositoryOfMachine): Memory {
   const dataDir = cluster.directory.path
   try {
     const memory = memorySchema.parse(readJson(pathIn(dataDir)))
@@ -96,7 +100,7 @@ function recall({ cluster, store: { place } }: StoreOfMachine): Memory {
 }
 
 /** Never throws, because a full disk has its own warning. */
-function save({ cluster }: StoreOfMachine, memory: Memory): void {
+function save({ cluster }: RepositoryOfMachine, memory: Memory): void {
   const dataDir = cluster.directory.path
   try {
     makePrivateFolder(workFolderIn(dataDir))

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { backupName, backupsAmong } from '../store/names.ts'
+import { backupName, backupsAmong } from '../repository/names.ts'
 import { nextTurn, retryAfterMs } from './schedule.ts'
 
 const minute = 60_000

@@ -3,8 +3,8 @@
  * when it is late. They need no lock, because two backups at the same time only waste some work.
  */
 import { backoff } from '../../../common/backoff.ts'
-import type { MachineNote } from '../store/machines.ts'
-import type { StoredBackup } from '../store/names.ts'
+import type { MachineNote } from '../repository/machines.ts'
+import type { StoredBackup } from '../repository/names.ts'
 
 /** Backups take at most a quarter of the time. */
 const INTERVAL_PER_TOOK = 4
@@ -55,7 +55,7 @@ export function nextTurn({ backups: [newest], notes, nowMs }: Known, machine: Ma
   const intervalMs = intervalAfter(tookMs, machine.intervalMs)
   if (newest === undefined || !isPast(newest)) return { dueAtMs: nowMs, tookMs, intervalMs }
   const isOthers = taker !== undefined && taker.name !== machine.name
-  // A backup shows in the store only when it is complete.
+  // A backup shows in the repository only when it is complete.
   const graceMs = isOthers ? (tookMs + intervalMs / 4) * (1 + machine.hesitation) : 0
   return { dueAtMs: newest.takenAtMs + intervalMs + graceMs, tookMs, intervalMs }
 }

@@ -1,6 +1,7 @@
 /**
- * Takes one backup into the store: copies the marketplace into a file, reads that file as a restore
- * would, and seals it on its way to the store. Older backups are deleted only after all of that.
+ * Takes one backup into the repository: copies the marketplace into a file, reads that file as a
+ * restore would, and seals it on its way to the repository. Older backups are deleted only after
+ * all of that.
  */
 import { readdirSync, rmSync } from 'node:fs'
 import { readdir, rm } from 'node:fs/promises'
@@ -10,9 +11,9 @@ import { carriedBy } from '../sealed/carried.ts'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
 import { isOnDataDisk } from './marketplace.ts'
 import { workFolderIn } from '../../cluster/status/backups-state.ts'
-import { backupName } from '../store/names.ts'
-import { readPredecessors } from '../store/predecessors.ts'
-import type { BackupStore } from '../store/store.ts'
+import { backupName } from '../repository/names.ts'
+import { readPredecessors } from '../repository/predecessors.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 import { thinOut } from './thin-out.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { withPresentMembers } from '../../cluster/groups/present.ts'
@@ -31,7 +32,7 @@ import { validateOwn } from '../read.ts'
 export type Job = {
   readonly cluster: Cluster
   readonly config: BackupsConfig
-  readonly store: BackupStore
+  readonly repository: BackupRepository
   readonly marketplace: string
   readonly signal: AbortSignal
 }
@@ -48,9 +49,9 @@ export type Taken = {
 
 export async function isStoredWithData({
   cluster,
-  config: { store },
+  config: { repository },
 }: Pick<Job, 'cluster' | 'config'>): Promise<boolean> {
-  return store.kind === 'folder' && (await isOnDataDisk(cluster, store.path))
+  return repository.kind === 'folder' && (await isOnDataDisk(cluster, repository.path))
 }
 
 /** Rejects with an AppError, a UsageError, or the error of the file system. */
@@ -59,7 +60,7 @@ export async function takeBackup(
   { isAutomatic }: { readonly isAutomatic: boolean },
 ): Promise<Taken> {
   const startedAtMs = performance.now()
-  const { config, store, marketplace, signal } = job
+  const { config, repository, marketplace, signal } = job
   const cluster = await withPresentMembers(job.cluster)
   const path = await freeWorkFile(cluster)
   // A process that stops does not wait for this function, and the file is not encrypted.
@@ -77,7 +78,7 @@ export async function takeBackup(
     const predecessors = readPredecessors(cluster.directory.path)
     const carried = carriedBy(job.cluster)
     const about = { marketplace, serial, lineage, predecessors, takenAt, totals, carried }
-    await store.write(name, untilAborted(seal(path, about, config.key), signal), sizeBytes)
+    await repository.write(name, untilAborted(seal(path, about, config.key), signal), sizeBytes)
     const takenAtMs = Date.parse(takenAt)
     const tookMs = Math.round(performance.now() - startedAtMs)
     const isWithData = await isStoredWithData(job)

@@ -3,14 +3,14 @@ import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import { folderForEach } from '../../../platform/testing/temporary-folder.ts'
-import { openFolderStore } from '../store/folder.ts'
-import { backupName, listPieces, pieceName } from '../store/names.ts'
-import { savePredecessors } from '../store/predecessors.ts'
-import type { BackupStore } from '../store/store.ts'
+import { openFolderRepository } from '../repository/folder.ts'
+import { backupName, listPieces, pieceName } from '../repository/names.ts'
+import { savePredecessors } from '../repository/predecessors.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 import { thinOut } from './thin-out.ts'
 
 const [folder, dataDir] = [folderForEach(), folderForEach()]
-const plain = openFolderStore(folder)
+const plain = openFolderRepository(folder)
 const [ours, former, strangers] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc']
 
 /** Stores a backup with the serial 10 × hour + 10, and one piece after it, for each of these hours. */
@@ -25,16 +25,21 @@ function trade(from: number, to: number, marketplace = ours): string {
   return name
 }
 
-function thin(name: string, store: BackupStore = plain, isAutomatic = false) {
+function thin(name: string, repository: BackupRepository = plain, isAutomatic = false) {
   const { signal } = new AbortController()
-  const job = { cluster: { directory: { path: dataDir } }, config: { keepDays: 2 }, store, signal }
+  const job = {
+    cluster: { directory: { path: dataDir } },
+    config: { keepDays: 2 },
+    repository,
+    signal,
+  }
   return thinOut(job, { name, isAutomatic })
 }
 
 const piecesOf = async (marketplace: string): Promise<number[]> =>
   (await listPieces(plain, marketplace, 0)).map(({ serial }) => serial)
 const reminders = (): string[] => readdirSync(folder).filter((name) => name.includes('thinning'))
-const withPieces = (remove: BackupStore['remove']): BackupStore => ({
+const withPieces = (remove: BackupRepository['remove']): BackupRepository => ({
   ...plain,
   remove: (name) => (name.startsWith('changes-') ? remove(name) : plain.remove(name)),
 })
@@ -67,11 +72,11 @@ it('tells of unfinished uploads that stay, and still deletes the pieces', async 
 it('deletes no piece while the backup before it is there', async () => {
   const remove = () => Promise.reject(new AppError('UNAVAILABLE', { message: 'Locked.' }))
   const removePiece = vi.fn(plain.remove)
-  const store = {
+  const repository = {
     ...plain,
     remove: (name: string) => (name.startsWith('changes-') ? removePiece(name) : remove()),
   }
-  expect(await thin(trade(0, 71), store)).toEqual([
+  expect(await thin(trade(0, 71), repository)).toEqual([
     'The backup is stored, but old ones were not deleted. Locked.',
   ])
   expect(removePiece).not.toHaveBeenCalled()
@@ -92,14 +97,14 @@ it('lets automatic backups go on while pieces are deleted, and reports a failure
     fail = reject
   })
   const remove = vi.fn((_: string) => hanging)
-  const store = withPieces(remove)
-  expect(await thin(trade(0, 60), store, true)).toEqual([])
+  const repository = withPieces(remove)
+  expect(await thin(trade(0, 60), repository, true)).toEqual([])
   await vi.waitFor(() => expect(remove).toHaveBeenCalledTimes(8))
-  expect(await thin(trade(61, 61), store, true)).toEqual([])
+  expect(await thin(trade(61, 61), repository, true)).toEqual([])
   expect(remove).toHaveBeenCalledTimes(8)
   remove.mockImplementation(plain.remove)
   fail(new Error('Away.'))
-  expect(await thin(trade(62, 62), store, true)).toEqual([expect.stringMatching(/Away\.$/)])
+  expect(await thin(trade(62, 62), repository, true)).toEqual([expect.stringMatching(/Away\.$/)])
   await vi.waitFor(() => expect(reminders()).toEqual([]))
   expect((await piecesOf(ours))[0]).toBe(255)
 })

@@ -1,4 +1,7 @@
-/** Asks the groups and the ledger what the store lacks, takes cuts, and fetches what lies between. */
+/**
+ * Asks the groups and the ledger what the repository lacks, takes cuts, and fetches what lies
+ * between.
+ */
 import { AppError, errorTable } from '../../../common/errors.ts'
 import type { Member } from '../../../common/host-port.ts'
 import type { Positions } from '../../../common/positions.ts'
@@ -93,7 +96,7 @@ export class Parts {
 
   /**
    * Call survey() first. Its serial is higher than `above`, and than all before. `head` tells the
-   * groups how far the store is.
+   * groups how far the repository is.
    */
   async cut({
     head,

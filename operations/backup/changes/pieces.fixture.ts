@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Positions } from '../../../common/positions.ts'
 import type { MachineKey } from '../../cluster/config/backup-key.ts'
-import { pieceName } from '../store/names.ts'
+import { pieceName } from '../repository/names.ts'
 import { type Cut, sealPiece } from './piece.ts'
 
 export const marketplace = '0123456789ab'

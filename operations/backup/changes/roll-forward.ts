@@ -1,6 +1,6 @@
 /**
- * Applies the changes that follow a backup in the store to that backup. The result is a plain backup
- * like any other, so a restore needs to know nothing of changes.
+ * Applies the changes that follow a backup in the repository to that backup. The result is a plain
+ * backup like any other, so a restore needs to know nothing of changes.
  */
 import { rename } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -11,8 +11,8 @@ import { BackupWriter, type Totals } from '../file.ts'
 import { readHeader } from '../read.ts'
 import type { Manifest } from '../sealed/archive.ts'
 import type { OperatorKey } from '../sealed/keys.ts'
-import { listPieces, type StoredPiece } from '../store/names.ts'
-import type { BackupStore } from '../store/store.ts'
+import { listPieces, type StoredPiece } from '../repository/names.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 import { fetchPieces } from './replay/fetch.ts'
 import { follow } from './replay/follow.ts'
 import { replayInto } from './replay/replay.ts'
@@ -23,7 +23,7 @@ export { DamagedChanges } from './replay/follow.ts'
 
 export type RollOptions = {
   readonly found: { readonly name: string; readonly manifest: Manifest }
-  readonly store: BackupStore
+  readonly repository: BackupRepository
   readonly key: OperatorKey
   /** Holds the decrypted backup of `found`. */
   readonly path: string
@@ -59,7 +59,7 @@ type Job = RollOptions & {
  * Throws DamagedChanges, NewerData, UsageError, AppError, DiskFull, or the reason of `signal`.
  */
 export async function rollForward(options: RollOptions): Promise<Rolled> {
-  const { found, store, workFolder, signal = new AbortController().signal } = options
+  const { found, repository, workFolder, signal = new AbortController().signal } = options
   const { marketplace, serial, takenAt, totals } = found.manifest
   let doing = 'Looking for changes after the backup'
   const show = (text: string): void => {
@@ -71,7 +71,7 @@ export async function rollForward(options: RollOptions): Promise<Rolled> {
   // to four times what is in use before it frees them. 0 gives the choice back to it.
   setFlagsFromString('--heap-growing-percent=30')
   try {
-    const stored = await unlessAborted(listPieces(store, marketplace, serial), signal)
+    const stored = await unlessAborted(listPieces(repository, marketplace, serial), signal)
     if (stored.length === 0) return { reachedAtMs: Date.parse(takenAt), serial, pieces: 0, totals }
     scratch = await Scratch.createIn(workFolder)
     return await rollThrough(stored, { ...options, signal, scratch, show })
@@ -85,7 +85,7 @@ export async function rollForward(options: RollOptions): Promise<Rolled> {
 }
 
 async function rollThrough(stored: readonly StoredPiece[], job: Job): Promise<Rolled> {
-  const { found, path, store, scratch, signal, untilMs = Number.POSITIVE_INFINITY } = job
+  const { found, path, repository, scratch, signal, untilMs = Number.POSITIVE_INFINITY } = job
   const header = await readHeader(path)
   const spool = new Spool(scratch.folder)
   let passed = 0
@@ -96,7 +96,7 @@ async function rollThrough(stored: readonly StoredPiece[], job: Job): Promise<Ro
   const fetched = fetchPieces(stored, { ...job, folder: scratch.folder, onPassed })
   const positions = header.positions ?? {}
   const backup = found.manifest
-  const reached = await follow(fetched, { backup, positions, store, untilMs, spool })
+  const reached = await follow(fetched, { backup, positions, repository, untilMs, spool })
   const { atMs: reachedAtMs, serial, pieces, laterBackup } = reached
   const rolled = { reachedAtMs, serial, pieces, laterBackup }
   if (pieces === 0) return { ...rolled, totals: backup.totals }

@@ -1,4 +1,7 @@
-/** Sends the changes into the store for as long as the duty `backups` runs, and once more at its end. */
+/**
+ * Sends the changes into the repository for as long as the duty `backups` runs, and once more at
+ * its end.
+ */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
@@ -14,15 +17,15 @@ import { unsentAtStop, workFolderIn } from '../../cluster/status/backups-state.t
 import { readStatus } from '../../cluster/status/status.ts'
 import { marketplaceIdOf } from '../automatic/marketplace.ts'
 import { requireDisk } from '../automatic/missing-disk.ts'
-import { noteName } from '../store/machines.ts'
-import { openStore } from '../store/open.ts'
-import type { BackupStore } from '../store/store.ts'
+import { noteName } from '../repository/machines.ts'
+import { openRepository } from '../repository/open.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 import { Parts, unlessUpgrading } from './parts.ts'
 import { type Look, Sender } from './sender.ts'
 
 /** Between two rounds, each of which may take a cut. So `restore --until` can stop about this exactly. */
 const ROUND_MAX_MS = 2_000
-const storeRetries = { first: 1_000, max: 15_000 }
+const repositoryRetries = { first: 1_000, max: 15_000 }
 /** A stop waits this long for the last piece. */
 const LAST_PIECE_MS = 3_000
 
@@ -78,19 +81,19 @@ export async function sendChanges(sending: Sending): Promise<void> {
 class Rounds {
   readonly #sending: Sending
   readonly #signal: AbortSignal
-  readonly #store: BackupStore
+  readonly #repository: BackupRepository
   #sender: Sender | undefined
   /** With the settings that it was made from. */
   #connection: { readonly parts: Parts; readonly config: Cluster['config'] } | undefined
-  /** Of the store, in a row. */
+  /** Of the repository, in a row. */
   #failures = 0
-  /** The store is left alone until then. */
+  /** The repository is left alone until then. */
   #dueAtMs = 0
 
   constructor(sending: Sending, signal: AbortSignal) {
     this.#sending = sending
     this.#signal = signal
-    this.#store = openStore(sending.config.store, signal)
+    this.#repository = openRepository(sending.config.repository, signal)
   }
 
   get isFailing(): boolean {
@@ -107,8 +110,8 @@ class Rounds {
     const nextAtMs = performance.now() + config.changesMs / 2
     const { sender, parts } = await this.#connect()
     const isDue = isLast || performance.now() >= this.#dueAtMs
-    if (!sender.hasReadStore && !isDue) return
-    if (!sender.hasReadStore) await this.#useStore(() => sender.readStore())
+    if (!sender.hasReadRepository && !isDue) return
+    if (!sender.hasReadRepository) await this.#useRepository(() => sender.readRepository())
     const look = await sender
       .look(parts)
       .catch(unlessUpgrading)
@@ -120,7 +123,7 @@ class Rounds {
     if (look !== undefined && !isLast) onLook(look, sender.marketplace)
     if (!sender.isWaiting) this.#failures = 0
     if (!sender.isWaiting || !isDue) return
-    while (sender.isWaiting) await this.#useStore(() => sender.send(parts, this.#signal))
+    while (sender.isWaiting) await this.#useRepository(() => sender.send(parts, this.#signal))
     this.#dueAtMs = nextAtMs
   }
 
@@ -129,14 +132,14 @@ class Rounds {
     this.#connection = undefined
   }
 
-  async #useStore(work: () => Promise<void>): Promise<void> {
+  async #useRepository(work: () => Promise<void>): Promise<void> {
     const { cluster, config } = this.#sending
     try {
-      await requireDisk({ cluster: cluster(), config, store: this.#store })
+      await requireDisk({ cluster: cluster(), config, repository: this.#repository })
       await work()
       this.#failures = 0
     } catch (error) {
-      this.#dueAtMs = performance.now() + backoff(this.#failures, storeRetries)
+      this.#dueAtMs = performance.now() + backoff(this.#failures, repositoryRetries)
       this.#failures += 1
       throw error
     }
@@ -169,6 +172,13 @@ class Rounds {
     makePrivateFolder(workFolderIn(dataDir))
     await rm(workPath, { force: true })
     const machine = noteName(marketplace, dataDir)
-    return new Sender({ ...config, store: this.#store, marketplace, machine, hesitation, workPath })
+    return new Sender({
+      ...config,
+      repository: this.#repository,
+      marketplace,
+      machine,
+      hesitation,
+      workPath,
+    })
   }
 }

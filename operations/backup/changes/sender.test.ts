@@ -4,8 +4,8 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import type { Head } from '../../../replication/state-machine/cut.ts'
 import { newKey } from '../sealed/keys.ts'
-import { openFolderStore } from '../store/folder.ts'
-import { backupName, listPieces, pieceName } from '../store/names.ts'
+import { openFolderRepository } from '../repository/folder.ts'
+import { backupName, listPieces, pieceName } from '../repository/names.ts'
 import type { Parts, Survey, TakenCut } from './parts.ts'
 import { unsealPiece } from './piece.ts'
 import { Sender } from './sender.ts'
@@ -44,11 +44,11 @@ class OnePart {
 async function world() {
   const folder = temporaryFolder()
   mkdirSync(join(folder, 'store'))
-  const store = openFolderStore(join(folder, 'store'))
+  const repository = openFolderRepository(join(folder, 'store'))
   const parts = new OnePart() as unknown as Parts & Omit<OnePart, keyof Parts>
   const put = (name: string) => writeFileSync(join(folder, 'store', name), '')
   const backUp = async () => {
-    const { serial, head } = await placeOfBackup(parts, { store, marketplace })
+    const { serial, head } = await placeOfBackup(parts, { repository, marketplace })
     const file = backupName(marketplace, new Date().toISOString(), serial)
     put(file)
     if (head) await beginStream(parts, { ...head, file })
@@ -57,8 +57,8 @@ async function world() {
   const workPath = join(folder, 'changes.gz')
   const senderOn = async (machine: string, more = {}) => {
     const own = { machine, hesitation: 1, workPath, key: key.machineKey, changesMs: 10_000 }
-    const sender = new Sender({ store, marketplace, ...own, ...more })
-    await sender.readStore()
+    const sender = new Sender({ repository, marketplace, ...own, ...more })
+    await sender.readRepository()
     return sender
   }
   const change = async (sender: Sender) => {
@@ -67,13 +67,15 @@ async function world() {
   }
   const pieces = async () => {
     const all = []
-    for (const { name } of await listPieces(store, marketplace, 0)) {
-      all.push(await unsealPiece({ name, chunks: store.read(name) }, key, join(folder, 'read.gz')))
+    for (const { name } of await listPieces(repository, marketplace, 0)) {
+      all.push(
+        await unsealPiece({ name, chunks: repository.read(name) }, key, join(folder, 'read.gz')),
+      )
     }
     return all.map(({ from, cuts }) => [from.customers, cuts.at(-1)?.positions.customers])
   }
   await backUp()
-  return { store, parts, put, backUp, senderOn, change, pieces, workPath }
+  return { repository, parts, put, backUp, senderOn, change, pieces, workPath }
 }
 
 it('takes no cut while nothing changes', async () => {
@@ -87,13 +89,13 @@ it('takes no cut while nothing changes', async () => {
 })
 
 it('catches up in pieces of 60 cuts after the store has failed, and leaves no plain file', async () => {
-  const { store, parts, senderOn, change, pieces, workPath } = await world()
-  const away: typeof store = { ...store, write: () => Promise.reject(new Error('away')) }
-  const sender = await senderOn('a', { store: away })
+  const { repository, parts, senderOn, change, pieces, workPath } = await world()
+  const away: typeof repository = { ...repository, write: () => Promise.reject(new Error('away')) }
+  const sender = await senderOn('a', { repository: away })
   for (let count = 0; count < 100; count += 1) await change(sender)
   await expect(sender.send(parts, signal)).rejects.toThrow('away')
   expect([existsSync(workPath), parts.head?.positions]).toEqual([false, { customers: 0 }])
-  away.write = store.write
+  away.write = repository.write
   while (sender.isWaiting) await sender.send(parts, signal)
   expect(await pieces()).toEqual([
     [0, 60],
@@ -150,11 +152,11 @@ it.each([
 it('ends the stream if another disk has taken the place of the store', async () => {
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())
-  const { store, parts, senderOn, change, backUp } = await world()
+  const { repository, parts, senderOn, change, backUp } = await world()
   const sender = await senderOn('a')
   const sendChange = () => change(sender).then(() => sender.send(parts, signal))
   await sendChange()
-  for (const { name } of await store.list('')) await store.remove(name)
+  for (const { name } of await repository.list('')) await repository.remove(name)
   await sendChange()
   vi.advanceTimersByTime(30_000)
   await sendChange()

@@ -1,6 +1,6 @@
 /**
  * Takes a cut when something has changed, and stores what lies between the head and its cuts as a
- * piece. The groups and the store have all that another sender needs to go on.
+ * piece. The groups and the repository have all that another sender needs to go on.
  */
 import { createWriteStream } from 'node:fs'
 import { rm, stat } from 'node:fs/promises'
@@ -9,16 +9,16 @@ import { createGzip } from 'node:zlib'
 import type { Positions } from '../../../common/positions.ts'
 import type { Head } from '../../../replication/state-machine/cut.ts'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
-import { pieceName } from '../store/names.ts'
+import { pieceName } from '../repository/names.ts'
 import type { Parts, Survey, TakenCut } from './parts.ts'
 import { sealPiece } from './piece.ts'
 import { broken, type Destination, highestSerialIn, surveyAgainst } from './stream.ts'
 
-/** After an outage of the store, a failed upload costs no more than two minutes of trade. */
+/** After an outage of the repository, a failed upload costs no more than two minutes of trade. */
 const CUTS_PER_PIECE = 60
 /** Beyond this, a new cut replaces the last. */
 const CUTS_MAX = 10_000
-/** How often it makes sure, before a piece, that the store still has the earlier ones. */
+/** How often it makes sure, before a piece, that the repository still has the earlier ones. */
 const CHECK_EVERY_MS = 30_000
 
 export type SenderOptions = Destination &
@@ -41,13 +41,13 @@ export class Sender {
   readonly #options: SenderOptions
   /** After the head, oldest first. */
   #cuts: TakenCut[] = []
-  /** The highest serial that the store had at the start. */
+  /** The highest serial that the repository had at the start. */
   #highest: number | undefined
   /** The serial of the head, as last seen. */
   #seen = 0
   /** Undefined unless this machine is to send what follows it. */
   #head: Head | undefined
-  /** The file of the head at the last check of the store. */
+  /** The file of the head at the last check of the repository. */
   #checked: { readonly file: string; readonly atMs: number } | undefined
 
   constructor(options: SenderOptions) {
@@ -63,12 +63,12 @@ export class Sender {
     return this.#cuts.length > 0
   }
 
-  get hasReadStore(): boolean {
+  get hasReadRepository(): boolean {
     return this.#highest !== undefined
   }
 
   /** Call it once before look(), whose cuts would hide that the groups were rolled back. */
-  async readStore(): Promise<void> {
+  async readRepository(): Promise<void> {
     this.#highest = await highestSerialIn(this.#options)
   }
 
@@ -96,11 +96,11 @@ export class Sender {
 
   /** Stores the oldest cuts of those that wait. */
   async send(parts: Parts, signal: AbortSignal): Promise<void> {
-    const { store, marketplace, key, machine, workPath } = this.#options
+    const { repository, marketplace, key, machine, workPath } = this.#options
     const cuts = this.#cuts.slice(0, CUTS_PER_PIECE)
     const [head, last] = [this.#head, cuts.at(-1)]
     if (head === undefined || last === undefined) return
-    if (!(await this.#isInStore(head))) {
+    if (!(await this.#isInRepository(head))) {
       this.#cuts = []
       await parts.cut({ head: { ...head, isBroken: true } })
       return
@@ -116,7 +116,7 @@ export class Sender {
       const file = createWriteStream(workPath, { mode: 0o600 })
       await pipeline(parts.lines(from, positions), createGzip(), file, { signal })
       const { size } = await stat(workPath)
-      await store.write(name, sealPiece(workPath, about, key), size)
+      await repository.write(name, sealPiece(workPath, about, key), size)
     } finally {
       await rm(workPath, { force: true })
     }
@@ -127,12 +127,12 @@ export class Sender {
     this.#cuts = this.#cuts.slice(cuts.length)
   }
 
-  /** False if the store was emptied, or another disk has taken its place. */
-  async #isInStore(head: Head): Promise<boolean> {
+  /** False if the repository was emptied, or another disk has taken its place. */
+  async #isInRepository(head: Head): Promise<boolean> {
     const { file = head.file, atMs = -Infinity } = this.#checked ?? {}
     if (performance.now() - atMs < CHECK_EVERY_MS) return true
     // The head's own file proves nothing, because it may have been written after the disks changed.
-    const isThere = (await this.#options.store.list(file)).length > 0
+    const isThere = (await this.#options.repository.list(file)).length > 0
     this.#checked = isThere ? { file: head.file, atMs: performance.now() } : undefined
     return isThere
   }

@@ -1,14 +1,14 @@
 /** Gives a backup its place among the pieces, and begins a new stream with it if none can go on. */
 import { AppError } from '../../../common/errors.ts'
 import type { Head } from '../../../replication/state-machine/cut.ts'
-import { backupsAmong, listPieces } from '../store/names.ts'
-import type { BackupStore } from '../store/store.ts'
+import { backupsAmong, listPieces } from '../repository/names.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 import { type Parts, type Survey, unlessUpgrading } from './parts.ts'
 
 /** After so long without a piece, the entries of the clock are not worth keeping and sending. */
 const QUIET_MAX_MS = 86_400_000
 
-export type Destination = { readonly store: BackupStore; readonly marketplace: string }
+export type Destination = { readonly repository: BackupRepository; readonly marketplace: string }
 
 export type Place = {
   readonly serial: number
@@ -44,16 +44,17 @@ export async function beginStream(parts: Parts, head: Omit<Head, 'atMs'>): Promi
   }
 }
 
-/** 0: the store has nothing of this marketplace. */
-export async function highestSerialIn({ store, marketplace }: Destination): Promise<number> {
-  const backups = backupsAmong(await store.list())
+/** 0: the repository has nothing of this marketplace. */
+export async function highestSerialIn({ repository, marketplace }: Destination): Promise<number> {
+  const backups = backupsAmong(await repository.list())
   const { serial = 0 } = backups.find((one) => one.marketplace === marketplace) ?? {}
-  return (await listPieces(store, marketplace, serial)).at(-1)?.serial ?? serial
+  return (await listPieces(repository, marketplace, serial)).at(-1)?.serial ?? serial
 }
 
 /**
- * Like `parts.survey()`, but first ends the stream if the store has a serial that the groups never
- * gave out. Then their data was rolled back, and the store has another history at the same positions.
+ * Like `parts.survey()`, but first ends the stream if the repository has a serial that the groups
+ * never gave out. Then their data was rolled back, and the repository has another history at the
+ * same positions.
  */
 export async function surveyAgainst(highestSerial: number, parts: Parts): Promise<Survey> {
   const survey = await parts.survey()

@@ -1,11 +1,13 @@
-/** Copies pictures from the bucket into the store, and remembers those that it could not read. */
+/**
+ * Copies pictures from the bucket into the repository, and remembers those that it could not read.
+ */
 import { AppError } from '../../../common/errors.ts'
 import { LruMap } from '../../../common/lru-map.ts'
 import { picturePath } from '../../../common/pictures.ts'
 import { counted } from '../../../common/plural.ts'
 import type { MachineKey } from '../../cluster/config/backup-key.ts'
 import { withDeadline } from '../../cluster/office/calls.ts'
-import type { BackupStore } from '../store/store.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 import type { Needed } from './groups.ts'
 import type { PictureNames } from './names.ts'
 import { sealPicture } from './sealed.ts'
@@ -21,18 +23,18 @@ export class Copier {
   readonly names: PictureNames
   /** The files that the follower is about to delete. A picture that comes back is taken out. */
   readonly doomed = new Set<string>()
-  readonly #store: BackupStore
+  readonly #repository: BackupRepository
   readonly #key: MachineKey
   #recent = new LruMap<string, true>(RECENT_MAX)
-  /** The hashes of the pictures in use that neither the bucket nor the store has. */
+  /** The hashes of the pictures in use that neither the bucket nor the repository has. */
   readonly #lost = new Set<string>()
   /** By hash: those for which the bucket has failed. They wait here, so that they block no other. */
   readonly #failed = new Map<string, { readonly picture: Needed; readonly reason: string }>()
   /** Why a copy could not be deleted. */
   #refusal: string | undefined
 
-  constructor(store: BackupStore, key: MachineKey, names: PictureNames) {
-    this.#store = store
+  constructor(repository: BackupRepository, key: MachineKey, names: PictureNames) {
+    this.#repository = repository
     this.#key = key
     this.names = names
   }
@@ -59,7 +61,7 @@ export class Copier {
     )
   }
 
-  /** Rejects if the store or a group fails. Give it AT_ONCE pictures at most. */
+  /** Rejects if the repository or a group fails. Give it AT_ONCE pictures at most. */
   async copy(pictures: readonly Needed[]): Promise<void> {
     const different = new Map(pictures.map((one) => [one.hash, one]))
     const results = await Promise.allSettled([...different.values()].map((one) => this.#copy(one)))
@@ -73,10 +75,10 @@ export class Copier {
     return this.failures < before
   }
 
-  /** False if the store refuses. Keys that may not delete must not keep new pictures out. */
+  /** False if the repository refuses. Keys that may not delete must not keep new pictures out. */
   async remove(name: string): Promise<boolean> {
     try {
-      await this.#store.remove(name)
+      await this.#repository.remove(name)
       return true
     } catch (error) {
       if (!(error instanceof AppError)) throw error
@@ -85,7 +87,7 @@ export class Copier {
     }
   }
 
-  /** For a comparison, which finds out anew what the store lacks. */
+  /** For a comparison, which finds out anew what the repository lacks. */
   forget(): void {
     this.#recent = new LruMap(RECENT_MAX)
     this.#lost.clear()
@@ -100,7 +102,7 @@ export class Copier {
       const bytes = await this.#read(picture)
       if (bytes === undefined) return
       if (bytes.length > 0) {
-        await this.#store.write(name, sealPicture(bytes, this.#key), bytes.length)
+        await this.#repository.write(name, sealPicture(bytes, this.#key), bytes.length)
         this.#recent.set(name, true)
         this.#lost.delete(hash)
       } else if (isUsed && this.#lost.size < REMEMBERED_MAX) this.#lost.add(hash)

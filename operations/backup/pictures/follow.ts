@@ -1,4 +1,4 @@
-/** Lets the pictures of a bucket follow into the store of backups, in the background (decision 84). */
+/** Lets the pictures of a bucket follow into the repository, in the background (decision 84). */
 import { isDeepStrictEqual } from 'node:util'
 import { backoff } from '../../../common/backoff.ts'
 import { AppError, messageOf } from '../../../common/errors.ts'
@@ -10,7 +10,7 @@ import type { Cluster } from '../../cluster/cluster.ts'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
 import { silentLogger } from '../../cluster/operator.ts'
 import { listUnlessMissing } from '../automatic/missing-disk.ts'
-import type { BackupStore } from '../store/store.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 import { Follower, retries } from './follower.ts'
 
 /** While people trade, the groups are asked for new uploads at most so often. */
@@ -20,29 +20,31 @@ export type Pacing = {
   readonly signal: AbortSignal
   /** Resolves when a products group has changed since the last call. */
   readonly changed: () => Promise<void>
-  /** `waiting`: about how many pictures the store lacks. It is called when either has changed. */
+  /**
+   * `waiting`: about how many pictures the repository lacks. It is called when either has changed.
+   */
   readonly report: (problem: string | undefined, waiting: number) => void
 }
 
 export type Following = Pacing & {
   readonly cluster: () => Cluster
   readonly config: BackupsConfig
-  readonly store: BackupStore
+  readonly repository: BackupRepository
   readonly marketplace: string
 }
 
 /** Resolves when `signal` is aborted. It reports failures, and tries again. */
 export async function followPictures(following: Following): Promise<void> {
-  const { cluster, config, store, marketplace } = following
+  const { cluster, config, repository, marketplace } = following
   const connect = () => {
     const settings = groupsOf(cluster())
     const { each: groups, close } = connectToProductGroups({ ...settings, logger: silentLogger() })
     const follower = new Follower({
       groups,
-      store,
+      repository,
       config,
       marketplace,
-      listBackups: () => listUnlessMissing({ cluster: cluster(), config, store }),
+      listBackups: () => listUnlessMissing({ cluster: cluster(), config, repository }),
       latestSerial: latestCut,
       nowMs: () => performance.now(),
     })

@@ -5,11 +5,11 @@ import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 import { newKey, type OperatorKey } from '../sealed/keys.ts'
-import { openBucketStore } from '../store/bucket.ts'
-import { openFolderStore } from '../store/folder.ts'
-import { backupName } from '../store/names.ts'
-import type { BackupStore } from '../store/store.ts'
-import { startFakeS3 } from '../store/testing/fake-s3.ts'
+import { openBucketRepository } from '../repository/bucket.ts'
+import { openFolderRepository } from '../repository/folder.ts'
+import { backupName } from '../repository/names.ts'
+import type { BackupRepository } from '../repository/repository.ts'
+import { startFakeS3 } from '../repository/testing/fake-s3.ts'
 import { AT_ONCE } from './copier.ts'
 import { Follower, PART_MAX, type Progress } from './follower.ts'
 import { FakeGroup, hashOf } from './group.fixture.ts'
@@ -20,7 +20,7 @@ const HOUR_MS = 3_600_000
 const [ours, theirs] = ['a'.repeat(12), 'b'.repeat(12)]
 
 let key: OperatorKey
-let store: BackupStore
+let repository: BackupRepository
 let group: FakeGroup
 let nowMs: number
 let latestSerial: number
@@ -30,27 +30,28 @@ beforeAll(async () => {
 })
 
 beforeEach(() => {
-  store = openFolderStore(temporaryFolder())
+  repository = openFolderRepository(temporaryFolder())
   group = new FakeGroup()
   nowMs = 0
   latestSerial = 0
 })
 
-const put = (name: string, bytes: Buffer) => store.write(name, Readable.from([bytes]), bytes.length)
+const put = (name: string, bytes: Buffer) =>
+  repository.write(name, Readable.from([bytes]), bytes.length)
 const nameOfBackup = (serial: number, marketplace = ours): string =>
   backupName(marketplace, '2027-01-04T13:30:11.480Z', serial)
 const takeBackup = (serial: number, marketplace = ours) =>
   put(nameOfBackup(serial, marketplace), Buffer.from('backup'))
 const thinOut = (serial: number, marketplace = ours) =>
-  store.remove(nameOfBackup(serial, marketplace))
+  repository.remove(nameOfBackup(serial, marketplace))
 
 function follow({ groups = [group], marketplace = ours, key: given = key } = {}): Follower {
   return new Follower({
     groups: groups.map(({ calls }) => calls),
-    store,
+    repository,
     config: { key: given.machineKey, intervalMs: HOUR_MS },
     marketplace,
-    listBackups: () => store.list(),
+    listBackups: () => repository.list(),
     latestSerial: () => latestSerial,
     nowMs: () => nowMs,
   })
@@ -79,20 +80,22 @@ async function following(...pictures: string[]): Promise<Follower> {
 }
 
 async function copyOf(picture: string, { of = group, key: given = key } = {}): Promise<string> {
-  const { bytes, problem } = await (await copiesIn({ store, key: given }, [of.calls]))(
+  const { bytes, problem } = await (await copiesIn({ repository, key: given }, [of.calls]))(
     hashOf(picture),
   )
   return problem ?? String(bytes)
 }
 
-const stored = async (): Promise<string[]> => (await store.list('picture-')).map(({ name }) => name)
+const stored = async (): Promise<string[]> =>
+  (await repository.list('picture-')).map(({ name }) => name)
 const nameOf = (picture: string): string =>
   new PictureNames(key.machineKey, group.lineage).of(hashOf(picture))
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, n) => `old ${n}`)
 
 describe.each(['folder', 'bucket'])('in a %s', (kind) => {
   beforeEach(async () => {
-    if (kind === 'bucket') store = openBucketStore((await startFakeS3()).config, { retryMs: 1 })
+    if (kind === 'bucket')
+      repository = openBucketRepository((await startFakeS3()).config, { retryMs: 1 })
   })
 
   it('old, new and moved pictures get a copy that shows nothing', async () => {
@@ -102,18 +105,18 @@ describe.each(['folder', 'bucket'])('in a %s', (kind) => {
     expect(await settle(follower)).toMatchObject({ waiting: 0, problem: undefined })
     for (const picture of ['an old lamp', 'a new lamp', 'a moved lamp']) {
       expect(await copyOf(picture)).toBe(picture)
-      const file = nameOf(picture) + (await buffer(store.read(nameOf(picture))))
+      const file = nameOf(picture) + (await buffer(repository.read(nameOf(picture))))
       expect(file).not.toMatch(new RegExp(`lamp|${hashOf(picture).slice(0, 8)}`))
     }
   })
 
   it('a missing, cut, forged or swapped copy is named', async () => {
     await following('missing', 'cut', 'forged', 'swapped', 'sound')
-    const sound = await buffer(store.read(nameOf('sound')))
-    const cut = (await buffer(store.read(nameOf('cut')))).subarray(0, -100)
+    const sound = await buffer(repository.read(nameOf('sound')))
+    const cut = (await buffer(repository.read(nameOf('cut')))).subarray(0, -100)
     const { signingSeed } = (await newKey()).key.machineKey
     const forged = sealPicture(Buffer.from('forged'), { ...key.machineKey, signingSeed })
-    await store.remove(nameOf('missing'))
+    await repository.remove(nameOf('missing'))
     await put(nameOf('cut'), cut)
     await put(nameOf('forged'), await buffer(forged))
     await put(nameOf('swapped'), sound)
@@ -136,7 +139,7 @@ describe('copying', () => {
   })
 
   it('writes each picture once, also after a restart or on another machine', async () => {
-    const write = vi.spyOn(store, 'write')
+    const write = vi.spyOn(repository, 'write')
     for (const picture of numbered(3 * AT_ONCE)) group.upload(picture)
     await takeBackup(1)
     const first = follow()
@@ -188,7 +191,7 @@ describe('copying', () => {
     const follower = await following('old')
     group.upload('new')
     group.move('moved')
-    const write = vi.spyOn(store, 'write')
+    const write = vi.spyOn(repository, 'write')
     for (const _ of ['new', 'moved']) {
       write.mockRejectedValueOnce(new AppError('UNAVAILABLE', { message: 'It is down' }))
       await expect(settle(follower)).rejects.toThrow('It is down')
@@ -200,9 +203,9 @@ describe('copying', () => {
 
   it('fills a store that was emptied, once it has a backup again', async () => {
     const follower = await following('old')
-    for (const { name } of await store.list('')) await store.remove(name)
+    for (const { name } of await repository.list('')) await repository.remove(name)
     await afterAnHour(follower)
-    expect(await store.list('')).toEqual([])
+    expect(await repository.list('')).toEqual([])
     await takeBackup(2)
     await afterAnHour(follower)
     expect(await copyOf('old')).toBe('old')
@@ -210,7 +213,7 @@ describe('copying', () => {
 
   it('replaces a copy that the store has lost within a day of trade', async () => {
     const follower = await following('old')
-    await store.remove(nameOf('old'))
+    await repository.remove(nameOf('old'))
     nowMs += 24 * HOUR_MS
     await settle(follower)
     expect(await copyOf('old')).toBe('old')
@@ -220,9 +223,9 @@ describe('copying', () => {
     const pictures = numbered(PART_MAX + 1)
     const names = new PictureNames(key.machineKey, group.lineage)
     const files = pictures.slice(1).map((one) => ({ name: names.of(hashOf(one)), sizeBytes: 1 }))
-    const list = store.list
+    const list = repository.list
     const listed: number[] = []
-    store.list = async (prefix) => {
+    repository.list = async (prefix) => {
       if (prefix === undefined) return await list()
       const found = files.filter(({ name }) => name.startsWith(prefix))
       listed.push(found.length)
@@ -237,7 +240,7 @@ describe('copying', () => {
 describe('while nobody trades', () => {
   it('each interval costs one listing of the backups, and nothing else', async () => {
     const s3 = await startFakeS3()
-    store = openBucketStore(s3.config, {})
+    repository = openBucketRepository(s3.config, {})
     const follower = await following('old', 'removed')
     group.remove('removed')
     await afterAnHour(follower)
@@ -251,7 +254,7 @@ describe('while nobody trades', () => {
   })
 
   it('a marketplace without a bucket never asks the store', async () => {
-    const list = vi.spyOn(store, 'list')
+    const list = vi.spyOn(repository, 'list')
     await afterAnHour(await following())
     expect([list.mock.calls, group.commands]).toEqual([[], 0])
   })
@@ -261,7 +264,7 @@ describe('a copy', () => {
   it('leaves with the last backup that may name it', async () => {
     const follower = await following('kept', 'removed')
     await takeBackup(2)
-    // Backup 3 has begun, but is not in the store yet.
+    // Backup 3 has begun, but is not in the repository yet.
     latestSerial = 3
     group.remove('removed')
     await afterAnHour(follower)
@@ -308,7 +311,7 @@ describe('a copy', () => {
     await takeBackup(2)
     await thinOut(1)
     const refusal = new AppError('UNAVAILABLE', { message: 'It is locked' })
-    vi.spyOn(store, 'remove').mockRejectedValueOnce(refusal)
+    vi.spyOn(repository, 'remove').mockRejectedValueOnce(refusal)
     expect((await afterAnHour(follower)).problem).toMatch(/not deleted. It is locked/)
     group.upload('new')
     await settle(follower)

@@ -1,12 +1,12 @@
 /**
- * Keeps the store's copies in step with the bucket. Each step copies the new uploads first, and then
- * does a little of the rest, so that a new picture never waits for the old ones.
+ * Keeps the repository's copies in step with the bucket. Each step copies the new uploads first,
+ * and then does a little of the rest, so that a new picture never waits for the old ones.
  */
 import { backoff } from '../../../common/backoff.ts'
 import type { BackupsConfig } from '../../cluster/config/backups.ts'
 import { withDeadline } from '../../cluster/office/calls.ts'
-import type { StoredFile } from '../store/names.ts'
-import type { BackupStore } from '../store/store.ts'
+import type { StoredFile } from '../repository/names.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 import { AT_ONCE, Copier } from './copier.ts'
 import {
   countPictures,
@@ -18,7 +18,7 @@ import {
 import { PictureNames, PREFIX_DIGITS_MAX } from './names.ts'
 import { review, type Standing } from './review.ts'
 
-/** While people trade, so that a copy which the store has lost is replaced. */
+/** While people trade, so that a copy which the repository has lost is replaced. */
 const COMPARE_EVERY_MS = 86_400_000
 /** About so many pictures are in memory at a time. */
 export const PART_MAX = 20_000
@@ -28,7 +28,7 @@ export const retries = { first: 1_000, max: 30_000 }
 
 export type FollowerOptions = {
   readonly groups: readonly PictureGroup[]
-  readonly store: BackupStore
+  readonly repository: BackupRepository
   readonly config: Pick<BackupsConfig, 'key' | 'intervalMs'>
   readonly marketplace: string
   /** Lists the files whose names begin with `agora-`. */
@@ -39,7 +39,7 @@ export type FollowerOptions = {
 }
 
 export type Progress = {
-  /** About how many pictures the store lacks. */
+  /** About how many pictures the repository lacks. */
   readonly waiting: number
   readonly problem: string | undefined
   /**
@@ -71,7 +71,7 @@ export class Follower {
   /** `hasChanged`: people have traded since the last step. If it rejects, it can be repeated. */
   async step({ hasChanged }: { readonly hasChanged: boolean }): Promise<Progress> {
     const { config, nowMs } = this.#options
-    // A marketplace without a bucket never asks the store.
+    // A marketplace without a bucket never asks the repository.
     if (this.#copier === undefined && !(await this.#hasBucket())) {
       return { waiting: 0, problem: undefined, next: { inMs: config.intervalMs } }
     }
@@ -105,10 +105,10 @@ export class Follower {
   }
 
   async #doReview(): Promise<void> {
-    const { groups, store, config, listBackups, nowMs } = this.#options
+    const { groups, repository, config, listBackups, nowMs } = this.#options
     const names = new PictureNames(config.key, await lineageOf(groups))
     if (this.#copier?.names.era !== names.era) {
-      this.#copier = new Copier(store, config.key, names)
+      this.#copier = new Copier(repository, config.key, names)
       this.#positions.clear()
       this.#compareAnew()
     }
@@ -181,16 +181,16 @@ class Timer {
 
 type Comparison = {
   readonly groups: readonly PictureGroup[]
-  readonly store: BackupStore
+  readonly repository: BackupRepository
   readonly copier: Copier
   /** False while backups may name copies of which the groups do not know. */
   readonly mayDelete: () => boolean
 }
 
 /**
- * Compares the copies in the store with the pictures that the groups need. It copies what is
- * missing, and deletes what is left over. It needs no note of how far it has come: the store is
- * that note. After each small step, it yields about how many pictures are still to be copied.
+ * Compares the copies in the repository with the pictures that the groups need. It copies what is
+ * missing, and deletes what is left over. It needs no note of how far it has come: the repository
+ * is that note. After each small step, it yields about how many pictures are still to be copied.
  */
 async function* compare(comparison: Comparison): AsyncGenerator<number, undefined> {
   const { groups, copier, mayDelete } = comparison
@@ -222,14 +222,15 @@ function prefixesFor(pictures: number): string[] {
 }
 
 /**
- * Resolves with what the store lacks, and dooms what nobody needs. The store is listed first: a copy
- * is written after its row, so each listed copy that is needed is then among the rows.
+ * Resolves with what the repository lacks, and dooms what nobody needs. The repository is listed
+ * first: a copy is written after its row, so each listed copy that is needed is then among the
+ * rows.
  */
 async function differences(
-  { groups, store, copier: { names, doomed } }: Comparison,
+  { groups, repository, copier: { names, doomed } }: Comparison,
   prefix: string,
 ): Promise<Needed[]> {
-  const stored = new Set((await store.list(names.prefixOf(prefix))).map(({ name }) => name))
+  const stored = new Set((await repository.list(names.prefixOf(prefix))).map(({ name }) => name))
   const unneeded = new Set(stored)
   const lacking: Needed[] = []
   for await (const page of neededPictures(groups, prefix)) {

@@ -1,6 +1,6 @@
 /** A products group and its bucket in memory. test/system/faults/pictures-follow.test.ts has real ones. */
 import { hash as digest } from 'node:crypto'
-import { storeError } from '../../../platform/object-store/bucket.ts'
+import { bucketError } from '../../../platform/s3/bucket.ts'
 import type { PictureGroup } from './groups.ts'
 import type { Lineage } from './names.ts'
 
@@ -99,7 +99,7 @@ export class FakeGroup {
     },
     readPictureObject: async ({ hash }: { hash: string }) => {
       this.bucketReads += 1
-      if (this.failing.has(hash)) throw storeError('The object store has failed')
+      if (this.failing.has(hash)) throw bucketError('The object store has failed')
       return { bytes: this.bucket.get(hash) ?? Buffer.alloc(0) }
     },
   } as unknown as PictureGroup

@@ -1,11 +1,11 @@
 /**
- * The names of the pictures' copies in a store. A marketplace shares its copies with those that were
- * restored from it, and that it was restored from: its *family*. See decision 84.
+ * The names of the pictures' copies in a repository. A marketplace shares its copies with those
+ * that were restored from it, and that it was restored from: its *family*. See decision 84.
  */
 import { createHmac, hash as digest, hkdfSync } from 'node:crypto'
 import type { Binding } from '../../../common/binding.ts'
 import type { MachineKey } from '../../cluster/config/backup-key.ts'
-import type { StoredFile } from '../store/names.ts'
+import type { StoredFile } from '../repository/names.ts'
 
 export type Lineage = Pick<Binding, 'marketplace' | 'former'>
 

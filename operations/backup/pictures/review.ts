@@ -1,30 +1,31 @@
 /**
  * Finds out from the names of the backups which copies of pictures must stay. It goes by serials, and
- * by no clock. While nothing changes, it writes nothing, neither to the store nor to a group.
+ * by no clock. While nothing changes, it writes nothing, neither to the repository nor to a group.
  */
 import { Readable } from 'node:stream'
 import { newWrite, withDeadline } from '../../cluster/office/calls.ts'
-import { backupsAmong, type StoredFile } from '../store/names.ts'
-import type { BackupStore } from '../store/store.ts'
+import { backupsAmong, type StoredFile } from '../repository/names.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 import type { PictureGroup } from './groups.ts'
 import type { PictureNames } from './names.ts'
 
 type Reviewing = {
   readonly groups: readonly PictureGroup[]
-  readonly store: BackupStore
+  readonly repository: BackupRepository
   readonly names: PictureNames
   readonly marketplace: string
   /** Those whose names begin with `agora-`. */
   readonly files: readonly StoredFile[]
   /** The highest serial that a backup may have which has begun by now. */
   readonly latestSerial: () => number
-  /** Called if the store may lack copies, or have too many. */
+  /** Called if the repository may lack copies, or have too many. */
   readonly needsComparison: () => void
 }
 
 /**
- * `alone`: the groups know all that a backup in the store may name, so other copies may be deleted.
- * `shared`: it has backups of the family that they do not know. `no backup`: nothing was done.
+ * `alone`: the groups know all that a backup in the repository may name, so other copies may be
+ * deleted. `shared`: it has backups of the family that they do not know. `no backup`: nothing was
+ * done.
  */
 export type Standing = 'alone' | 'shared' | 'no backup'
 
@@ -67,7 +68,7 @@ async function age(
  * marketplace's marker, and deletes the others once their backups are gone.
  */
 async function isAlone(
-  { store, names, marketplace, files, needsComparison }: Reviewing,
+  { repository, names, marketplace, files, needsComparison }: Reviewing,
   { latest, oldest }: Serials,
 ): Promise<boolean> {
   const markers = names.markersAmong(files)
@@ -75,10 +76,10 @@ async function isAlone(
   const highest = Math.max(0, ...ofMarketplace.map(({ serial }) => serial))
   let own = ofMarketplace.find(({ era, serial }) => era === names.era && serial === highest)
   if (own === undefined) {
-    // The store is new or was emptied, or this era has just begun.
+    // The repository is new or was emptied, or this era has just begun.
     needsComparison()
     own = names.marker(marketplace, Math.max(highest + 1, latest()))
-    await store.write(own.name, Readable.from([markerText]), markerText.length)
+    await repository.write(own.name, Readable.from([markerText]), markerText.length)
   }
   const { name: ownName, serial: sinceSerial } = own
   const withBackups = new Set(backupsAmong(files).map((one) => one.marketplace))
@@ -88,7 +89,7 @@ async function isAlone(
   )
   for (const { name } of ended) {
     // A marker that stays does no harm, and is tried again.
-    await store.remove(name).then(needsComparison, () => undefined)
+    await repository.remove(name).then(needsComparison, () => undefined)
   }
   return ended.length === others.length
 }

@@ -8,7 +8,7 @@ import type { MachineKey } from '../../cluster/config/backup-key.ts'
 import { DamagedBackup, WrongKey } from '../sealed/encrypted-tar.ts'
 import { contentFields, openSealed, sealAs } from '../sealed/envelope.ts'
 import type { OperatorKey } from '../sealed/keys.ts'
-import type { BackupStore } from '../store/store.ts'
+import type { BackupRepository } from '../repository/repository.ts'
 import { lineageOf, type PictureGroup } from './groups.ts'
 import { PictureNames } from './names.ts'
 
@@ -28,14 +28,14 @@ export function sealPicture(bytes: Uint8Array, key: MachineKey): AsyncGenerator<
   return sealAs(sealedPicture, bytes, {}, key)
 }
 
-/** Verifies that it is the picture with this hash. Rejects if the store itself fails. */
+/** Verifies that it is the picture with this hash. Rejects if the repository itself fails. */
 async function readCopy(
-  store: BackupStore,
+  repository: BackupRepository,
   { name, hash }: { readonly name: string; readonly hash: string },
   key: OperatorKey,
 ): Promise<PictureCopy> {
   try {
-    const source = { name, chunks: store.read(name) }
+    const source = { name, chunks: repository.read(name) }
     return await openSealed<z.infer<typeof pictureSchema>, PictureCopy>(
       sealedPicture,
       source,
@@ -51,18 +51,18 @@ async function readCopy(
     }
     if (error instanceof NewerData) return { problem: error.message }
     if (!(error instanceof AppError)) throw error
-    if ((await store.list(name)).some((file) => file.name === name)) throw error
+    if ((await repository.list(name)).some((file) => file.name === name)) throw error
     return { problem: `${name} is missing.` }
   }
 }
 
-export type Copies = { readonly store: BackupStore; readonly key: OperatorKey }
+export type Copies = { readonly repository: BackupRepository; readonly key: OperatorKey }
 
 /** Finds the copies of the marketplace that these groups are of, by their pictures' hashes. */
 export async function copiesIn(
-  { store, key }: Copies,
+  { repository, key }: Copies,
   groups: readonly PictureGroup[],
 ): Promise<(hash: string) => Promise<PictureCopy>> {
   const names = new PictureNames(key.machineKey, await lineageOf(groups))
-  return (hash) => readCopy(store, { name: names.of(hash), hash }, key)
+  return (hash) => readCopy(repository, { name: names.of(hash), hash }, key)
 }

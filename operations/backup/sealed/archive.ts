@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import { z } from 'zod'
 import type { MachineKey } from '../../cluster/config/backup-key.ts'
-import { predecessorSchema } from '../store/predecessors.ts'
+import { predecessorSchema } from '../repository/predecessors.ts'
 import { carriedSchema } from './carried.ts'
 import {
   type About,

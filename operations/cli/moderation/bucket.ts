@@ -1,6 +1,6 @@
 /** The commands of `./agora items` for pictures in a bucket. */
 import { counted } from '../../../common/plural.ts'
-import { expireOldVersions } from '../../../platform/object-store/versioning.ts'
+import { expireOldVersions } from '../../../platform/s3/versioning.ts'
 import { progress } from '../../../platform/terminal/progress.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult } from '../../../roles/cli/output.ts'
@@ -13,7 +13,7 @@ import {
 } from '../../../office/work/bucket.ts'
 import { copiesIn } from '../../backup/pictures/sealed.ts'
 import { readKeyFile } from '../../backup/sealed/keys.ts'
-import { openStoreToRestore } from '../../backup/store/open.ts'
+import { openRepositoryToRestore } from '../../backup/repository/open.ts'
 import type { ClusterConnection } from '../connection.ts'
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
@@ -67,7 +67,7 @@ async function copiesFor({ cluster, call }: ClusterConnection, keyFile: string) 
     )
   }
   return await copiesIn(
-    { store: openStoreToRestore(backups.store), key },
+    { repository: openRepositoryToRestore(backups.repository), key },
     call().office.productGroups,
   )
 }

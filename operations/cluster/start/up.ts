@@ -95,7 +95,8 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
     say,
     ...keptBy(keeper, directory),
     meanwhile: (signal) => runDuties(options.duties ?? [], () => keeper.cluster, signal),
-    // Replicas take writes long before the slowest server is ready, and the store must get those.
+    // Replicas take writes long before the slowest server is ready, and the repository must get
+    // those.
     async fromStart(signal) {
       const backups = options.duties?.find(({ name }) => name === 'backups')
       if (!backups?.isWanted(cluster)) return

@@ -1,6 +1,6 @@
 /**
  * What the process on duty knows about the automatic backups, for `status` on the same machine. That
- * command must be quick, so it does not ask the store.
+ * command must be quick, so it does not ask the repository.
  */
 import { join } from 'node:path'
 import { z } from 'zod'
@@ -22,7 +22,7 @@ const stateSchema = z.object({
   problem: z.string().optional(),
   /** Why the last changes could not be sent, in sentences. */
   changesProblem: z.string().optional(),
-  /** The same for the pictures of a bucket, and how many of them the store lacks. */
+  /** The same for the pictures of a bucket, and how many of them the repository lacks. */
   picturesProblem: z.string().optional(),
   picturesWaiting: z.number().optional(),
 })
@@ -34,7 +34,7 @@ export const unsentAtStop =
   'The last changes have not reached the store of backups. They follow at the next start. ' +
   'Until then, a restore lacks them, so keep this data.'
 
-/** It also holds a backup until that is in the store. */
+/** It also holds a backup until that is in the repository. */
 export const workFolderIn = (dataDir: string): string => join(dataDir, 'automatic-backups')
 
 export const backupsStatePath = (dataDir: string): string =>

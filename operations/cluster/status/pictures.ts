@@ -1,6 +1,6 @@
 /** What the products replicas say about the bucket of pictures. */
 import { groupBy } from '../../../common/group-by.ts'
-import type { BucketFault } from '../../../platform/object-store/check.ts'
+import type { BucketFault } from '../../../platform/s3/check.ts'
 import type { ProcessStatus, Warning } from './status.ts'
 
 export const withPicturesPage = (advice: string): string =>

@@ -9,7 +9,7 @@ import {
 import { createCustomersClient } from '../../../db-customers/api.ts'
 import { createProductsClient } from '../../../db-products/api.ts'
 import { closing } from '../../../platform/closing.ts'
-import { untilChecked } from '../../../platform/object-store/check.ts'
+import { untilChecked } from '../../../platform/s3/check.ts'
 import {
   groupAmong,
   type KnownGroup,
@@ -59,7 +59,7 @@ export type AtRisk = {
   readonly sinceMs: number
   /** False: there may be more changes, because no member of some group can count its own. */
   readonly isExact: boolean
-  /** False: the store can take further changes only after a full backup. */
+  /** False: the repository can take further changes only after a full backup. */
   readonly hasBackup: boolean
   /** Those of a bucket. Only the machine that sends them knows of any. */
   readonly pictures: number

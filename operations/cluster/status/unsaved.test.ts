@@ -96,7 +96,7 @@ describe('what a restore would lose', () => {
       return warningsIn(withWarnings(late, situationOf({ config })))
     }
     expect(warningsWith({})).toEqual([])
-    // Another machine may have the store.
+    // Another machine may have the repository.
     const several = { BUYER_SERVERS: '10.0.0.1:5000,10.0.0.2:5000' }
     expect(warningsWith(several)).toHaveLength(1)
     expect(warningsWith({ ...several, BACKUP_CHANGES_SECONDS: '300' })).toEqual([])

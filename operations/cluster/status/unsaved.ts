@@ -1,6 +1,6 @@
 /**
  * What a restore would lose right now. The replicas know it, so it is also true while no process
- * sends changes to the store, or while that process hangs.
+ * sends changes to the repository, or while that process hangs.
  */
 import { groupBy } from '../../../common/group-by.ts'
 import { plural } from '../../../common/plural.ts'
@@ -17,7 +17,7 @@ export type Sending = {
   readonly state: BackupsState | undefined
 }
 
-/** Undefined: nothing is sent to a store, as far as the replicas and this machine know. */
+/** Undefined: nothing is sent to a repository, as far as the replicas and this machine know. */
 export function atRiskIn(
   members: readonly ProcessStatus[],
   { state }: Sending,
@@ -66,7 +66,7 @@ export function describeAtRisk({ changes, sinceMs, isExact, pictures }: AtRisk):
     : 'not all groups tell what the store lacks'
 }
 
-/** Longer than a restart, an election or a few tries at the store. alerts.yml has the same. */
+/** Longer than a restart, an election or a few tries at the repository. alerts.yml has the same. */
 const LATE_MIN_MS = 60_000
 
 function isLate({ changes, sinceMs, hasBackup }: AtRisk, sending: Sending): boolean {

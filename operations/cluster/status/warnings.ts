@@ -30,7 +30,7 @@ type Situation = {
   readonly nowMs: number
   /** Only if this machine takes backups by itself. */
   readonly backups?: BackupsState | undefined
-  /** BACKUP_CHANGES_SECONDS. Undefined: no machine has a store. */
+  /** BACKUP_CHANGES_SECONDS. Undefined: no machine has a repository. */
   readonly changesMs?: number | undefined
 }
 
@@ -57,9 +57,9 @@ export function situationOf({ config }: Pick<Cluster, 'config'>): Situation {
   const isDemo = !isPublic && config.paymentProvider === 'mock'
   const isClosed = config.paymentProvider === 'none'
   const backups = readBackupsState(config.dataDir)
-  // The replicas go on counting when the operator has taken the store out of the settings.
-  const mayHaveStore = (backups ?? config.backups) !== undefined || !isOnOneMachine({ config })
-  const changesMs = mayHaveStore ? config.backupChangesMs : undefined
+  // The replicas go on counting when the operator has taken the repository out of the settings.
+  const mayHaveRepository = (backups ?? config.backups) !== undefined || !isOnOneMachine({ config })
+  const changesMs = mayHaveRepository ? config.backupChangesMs : undefined
   return { isDemo, isClosed, nowMs: Date.now(), backups, changesMs }
 }
 

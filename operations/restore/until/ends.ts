@@ -1,9 +1,11 @@
-/** Reads the very end of the store, with which `--until` compares the moment that it restores. */
+/**
+ * Reads the very end of the repository, with which `--until` compares the moment that it restores.
+ */
 import { rmSync } from 'node:fs'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { DamagedChanges } from '../../backup/changes/roll-forward.ts'
 import type { DamagedBackup } from '../../backup/sealed/encrypted-tar.ts'
-import type { BackupStore } from '../../backup/store/store.ts'
+import type { BackupRepository } from '../../backup/repository/repository.ts'
 import { type Found, mayFollow } from '../find.ts'
 import { type Examined, readHistories } from '../history.ts'
 import { inOrderOfSuccession, successorsOf } from '../predecessors.ts'
@@ -26,16 +28,19 @@ type Ends = {
 /** Without facts, no backup of that marketplace could be read. */
 type End = { readonly facts: Facts | undefined; readonly problems: readonly string[] }
 
-type Given = Omit<Unpacking, 'untilMs'> & { readonly store: BackupStore; readonly moment: Facts }
+type Given = Omit<Unpacking, 'untilMs'> & {
+  readonly repository: BackupRepository
+  readonly moment: Facts
+}
 
 /**
  * `found` is the backup from which the moment has come. Damage is no reason to fail, because it may
- * be why the operator goes back. Rejects with an AppError if the store does not answer.
+ * be why the operator goes back. Rejects with an AppError if the repository does not answer.
  */
 export async function readEnds(found: Found, given: Given): Promise<Ends> {
-  const { store, key, moment } = given
+  const { repository, key, moment } = given
   const { marketplace, serial } = found.manifest
-  const { open, closed } = await readHistories(store, key)
+  const { open, closed } = await readHistories(repository, key)
   const own = [...open, ...closed].find((one) => one.marketplace === marketplace)
   const further = own?.backups.filter((one) => one.serial >= serial) ?? []
   const [present] = inOrderOfSuccession(open)
@@ -79,8 +84,9 @@ async function readEnd(
   given: Given,
   onDamage: (damage: DamagedBackup) => void,
 ): Promise<Facts> {
-  const { key, store, path, signal, moment } = given
-  const unpackUntil = (untilMs?: number) => unpack(found, { key, store, path, signal, untilMs })
+  const { key, repository, path, signal, moment } = given
+  const unpackUntil = (untilMs?: number) =>
+    unpack(found, { key, repository, path, signal, untilMs })
   try {
     await unpackUntil().catch((error: unknown) => {
       if (!(error instanceof DamagedChanges)) throw error

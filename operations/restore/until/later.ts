@@ -1,6 +1,6 @@
 /**
- * Compares the moment to which `--until` goes back with the end of the store. That finds what must
- * not be undone, or not in silence: payments, erasures, payouts, and ids that were given out.
+ * Compares the moment to which `--until` goes back with the end of the repository. That finds what
+ * must not be undone, or not in silence: payments, erasures, payouts, and ids that were given out.
  */
 import type { UndonePurchase } from '../../../common/lost-payments.ts'
 import { backupAction } from '../../../db-customers/api.ts'

@@ -2,7 +2,7 @@
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { shownTime } from '../../../roles/cli/output.ts'
 
-/** Unix ms. `now` takes all that the store has, whatever the clock says. */
+/** Unix ms. `now` takes all that the repository has, whatever the clock says. */
 export type Until = number | 'now'
 
 const MINUTE_MS = 60_000

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Pool } from 'pg'
 import type { Member } from '../../../common/host-port.ts'
-import type { BucketStatus } from '../../../platform/object-store/check.ts'
+import type { BucketStatus } from '../../../platform/s3/check.ts'
 import {
   type CertificateExpiry,
   type CertificateFiles,

@@ -4,7 +4,7 @@ import { AppError } from '../../../common/errors.ts'
 import { picturePath, thumbnailUrl } from '../../../common/pictures.ts'
 import { route } from '../../../platform/http/route.ts'
 import { serveApp } from '../../../platform/http/testing.ts'
-import { storeTimeout } from '../../../platform/object-store/bucket.ts'
+import { bucketTimeout } from '../../../platform/s3/bucket.ts'
 import { servePictures } from './pictures.ts'
 
 const path = picturePath('a'.repeat(64))
@@ -12,12 +12,12 @@ const create = { width: 900, height: 600, channels: 3, background: 'teal' } as c
 const bytes = await sharp({ create }).jpeg().toBuffer()
 
 async function serve() {
-  const store = { isDown: false, isBucketDown: false, hasIt: true }
+  const storage = { isDown: false, isBucketDown: false, hasIt: true }
   const getPicture = async ({ withoutBytes }: { withoutBytes: boolean }) => {
-    if (store.isDown) throw new AppError('UNAVAILABLE')
-    if (!store.hasIt) return { picture: null }
+    if (storage.isDown) throw new AppError('UNAVAILABLE')
+    if (!storage.hasIt) return { picture: null }
     if (withoutBytes) return { picture: { type: 'image/jpeg', bytes: Buffer.alloc(0) } }
-    if (store.isBucketDown) throw storeTimeout('It hangs')
+    if (storage.isBucketDown) throw bucketTimeout('It hangs')
     return { picture: { type: 'image/jpeg', bytes } }
   }
   const server = await serveApp((app) => servePictures(app, { getPicture } as never))
@@ -28,14 +28,14 @@ async function serve() {
     const { status, headers } = answer
     return { status, body, type: headers.get('content-type'), cache: headers.get('cache-control') }
   }
-  return { store, get, url: server.url + path }
+  return { storage, get, url: server.url + path }
 }
 
 it('serves thumbnails for caches, the picture as it is, and a failure for nobody to keep', async () => {
-  const { store, get } = await serve()
-  store.isDown = true
+  const { storage, get } = await serve()
+  storage.isDown = true
   expect(await get('?w400')).toMatchObject({ status: 503, cache: 'no-store' })
-  store.isDown = false
+  storage.isDown = false
   const cache = 'public, max-age=86400, s-maxage=60, immutable'
   await expect.poll(() => get('?w400')).toMatchObject({ status: 200, type: 'image/webp', cache })
   expect(await sharp((await get('?w400')).body).metadata()).toMatchObject({ width: 400 })
@@ -43,25 +43,25 @@ it('serves thumbnails for caches, the picture as it is, and a failure for nobody
 })
 
 it('answers a cache that asks again with 304, but only while an item shows the picture', async () => {
-  const { store, url } = await serve()
+  const { storage, url } = await serve()
   const etag = (await fetch(url)).headers.get('etag') ?? ''
   const ask = () => fetch(url, { headers: { 'If-None-Match': etag, 'Cache-Control': 'max-age=0' } })
   expect((await ask()).status).toBe(304)
-  store.hasIt = false
+  storage.hasIt = false
   expect((await ask()).status).toBe(404)
 })
 
 it('serves a cached thumbnail without the bucket, until no item has it', async () => {
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())
-  const { store, get } = await serve()
+  const { storage, get } = await serve()
   await expect.poll(() => get('?w400')).toMatchObject({ type: 'image/webp' })
   const thumbnail = await get('?w400')
-  store.isBucketDown = true
+  storage.isBucketDown = true
   vi.advanceTimersByTime(60_000)
   expect(await get('?w400')).toEqual(thumbnail)
   expect((await get('?w200')).status).toBe(503)
-  store.hasIt = false
+  storage.hasIt = false
   vi.advanceTimersByTime(60_000)
   expect((await get('?w400')).status).toBe(404)
 })

@@ -17,13 +17,13 @@ import { unlessAborted } from '../../../platform/abort.ts'
 import { startStandIn } from '../../stripe/stand-in.ts'
 import { type DrillReport, drill } from './drill.ts'
 import { PROMISED_MS } from './plan.ts'
-import { openStore, type StoreKind, storeKinds } from './stores.ts'
+import { openRepository, type RepositoryKind, repositoryKinds } from './repositories.ts'
 import { Victim } from './victim.ts'
 
 type Flags = {
   readonly rounds: number
   readonly seed: number
-  readonly store: StoreKind
+  readonly store: RepositoryKind
   readonly stripe?: boolean
   readonly changesSeconds?: number
   readonly report?: string
@@ -33,7 +33,9 @@ const command = new Command('drill:disk')
   .description('Destroy the machine and its disk under trade, restore it, and check what is there.')
   .option('--rounds <n>', 'how often', positive, 20)
   .option('--seed <seed>', 'chooses the moments and the trade', whole, randomInt(1_000_000))
-  .addOption(new Option('--store <kind>', 'of the backups').choices(storeKinds).default('folder'))
+  .addOption(
+    new Option('--store <kind>', 'of the backups').choices(repositoryKinds).default('folder'),
+  )
   .option('--stripe', 'pay at the stand-in for Stripe, which outlives the disk')
   .option('--changes-seconds <n>', 'BACKUP_CHANGES_SECONDS; with 300, the drill fails', positive)
   .option('--report <file>', 'write the result to this file, as JSON')
@@ -49,7 +51,7 @@ async function run(flags: Flags, { signal, stops }: Scope): Promise<Report> {
   stops.defer(() => rmSync(folder, { recursive: true, force: true }))
   // PostgreSQL may run as another user.
   chmodSync(folder, 0o755)
-  const access = await openStore(flags.store, join(folder, 'store'), stops)
+  const access = await openRepository(flags.store, join(folder, 'store'), stops)
   const stripe = flags.stripe ? await startStandIn() : undefined
   stops.defer(() => stripe?.close())
   const keyFile = join(folder, 'backup.key')

@@ -69,11 +69,11 @@ export async function readRunning(root: string, manual: Manual) {
   try {
     const standIn = await startStandIn()
     cleanUps.unshift(standIn.close)
-    const store = await startEmptyBucket()
-    cleanUps.unshift(store.close)
+    const server = await startEmptyBucket()
+    cleanUps.unshift(server.close)
     const cluster = await start('sud', '3', { flags: ['--portals', '1'] })
     const neighbour = await start('nord', '1', {
-      environment: { ...standIn.variables, ...store.variables },
+      environment: { ...standIn.variables, ...server.variables },
     })
     const settings = { ...settingsOf('sud', folder), DATA_DIR: cluster.report.dataDir }
     const shell = new Shell(root, { ...process.env, ...settings })

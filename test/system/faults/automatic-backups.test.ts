@@ -16,18 +16,18 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { unseal } from '../../../operations/backup/sealed/archive.ts'
 import { createKeyFile, type OperatorKey } from '../../../operations/backup/sealed/keys.ts'
 import { readBackupsState } from '../../../operations/cluster/status/backups-state.ts'
-import { openBucketStore } from '../../../operations/backup/store/bucket.ts'
+import { openBucketRepository } from '../../../operations/backup/repository/bucket.ts'
 import {
   backupName,
   backupsAmong,
   type StoredBackup,
-} from '../../../operations/backup/store/names.ts'
-import type { BackupStore } from '../../../operations/backup/store/store.ts'
+} from '../../../operations/backup/repository/names.ts'
+import type { BackupRepository } from '../../../operations/backup/repository/repository.ts'
 import type { Finding } from '../../../operations/cluster/preflight/finding.ts'
 import { surroundingsOf } from '../../../operations/cluster/processes/running.ts'
 import type { Warning } from '../../../operations/cluster/status/status.ts'
 import { assetPath } from '../../../platform/assets.ts'
-import { type Seaweed, startSeaweed } from '../../../platform/object-store/seaweed.ts'
+import { type Seaweed, startSeaweed } from '../../../platform/s3/seaweed.ts'
 import { needs, program, root } from '../../../platform/testing/needs.ts'
 import { firstPort, freePort } from '../../../platform/testing/ports.ts'
 import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
@@ -40,15 +40,15 @@ import { contentsOf, halfPurchases } from './backups.ts'
 describe('automatic backups', needs(program('weed')), () => {
   const folder = folderForAll()
   let weed: Seaweed
-  let store: BackupStore
+  let repository: BackupRepository
   let key: OperatorKey
   let settings: Record<string, string> &
     Record<`BACKUP_S3_${'URL' | 'ACCESS_KEY' | 'SECRET_KEY'}`, string>
   let cluster: TestCluster
 
-  const stored = async () => backupsAmong(await store.list())
+  const stored = async () => backupsAmong(await repository.list())
   const newest = async () => (await stored())[0] as StoredBackup
-  const files = async () => (await store.list()).map(({ name }) => name)
+  const files = async () => (await repository.list()).map(({ name }) => name)
   async function untilNextBackup(): Promise<void> {
     const sinceMs = Date.now()
     await until(async () => ((await stored())[0]?.takenAtMs ?? 0) > sinceMs, 'a backup is stored')
@@ -77,7 +77,7 @@ describe('automatic backups', needs(program('weed')), () => {
     key = await createKeyFile(join(folder, 'key'))
     const { PICTURES_S3_URL: url, PICTURES_S3_ACCESS_KEY: accessKey } = weed.settings
     const secretKey = weed.settings.PICTURES_S3_SECRET_KEY
-    store = openBucketStore({ url, region: 'us-east-1', accessKey, secretKey }, {})
+    repository = openBucketRepository({ url, region: 'us-east-1', accessKey, secretKey }, {})
     settings = {
       BACKUP_S3_URL: url,
       BACKUP_S3_ACCESS_KEY: accessKey,
@@ -116,7 +116,7 @@ describe('automatic backups', needs(program('weed')), () => {
     expect(workload.failures).toEqual([])
     const { name } = await newest()
     const path = join(folder, 'newest.gz')
-    const { carried, totals } = await unseal({ name, chunks: store.read(name) }, key, path)
+    const { carried, totals } = await unseal({ name, chunks: repository.read(name) }, key, path)
     const contents = await contentsOf(path)
     expect(halfPurchases(contents)).toEqual([])
     expect(contents.payments.length).toBeGreaterThan(0)
@@ -234,20 +234,21 @@ describe('automatic backups', needs(program('weed')), () => {
     'say which disk is full, lose nothing, and go on when there is room',
     needs(root),
     async () => {
-      const [ofStore, ofWork] = [mountSmallDisk(), mountSmallDisk()] as [SmallDisk, SmallDisk]
+      const [ofRepository, ofWork] = [mountSmallDisk(), mountSmallDisk()] as [SmallDisk, SmallDisk]
       const work = join(cluster.directory.path, 'automatic-backups')
       await cluster.stop()
       rmSync(work, { recursive: true })
       symlinkSync(ofWork.path, work)
       onTestFinished(async () => {
         await cluster.stop()
-        for (const disk of [ofStore, ofWork]) disk.unmount()
+        for (const disk of [ofRepository, ofWork]) disk.unmount()
       })
-      await cluster.start({ BACKUP_S3_URL: '', BACKUP_DIR: ofStore.path })
-      const names = () => readdirSync(ofStore.path).filter((name) => /^agora-.*\.age$/.test(name))
+      await cluster.start({ BACKUP_S3_URL: '', BACKUP_DIR: ofRepository.path })
+      const names = () =>
+        readdirSync(ofRepository.path).filter((name) => /^agora-.*\.age$/.test(name))
       await until(() => names().length > 0, 'a backup is stored')
       for (const [disk, problem] of [
-        [ofStore, `Cannot use the folder ${ofStore.path}: its disk is full`],
+        [ofRepository, `Cannot use the folder ${ofRepository.path}: its disk is full`],
         [ofWork, `The disk of ${cluster.directory.path} has no room for a backup on its way`],
       ] as const) {
         const before = names()
@@ -267,10 +268,10 @@ describe('automatic backups', needs(program('weed')), () => {
       }
       await cluster.stop()
       for (const name of names()) {
-        const chunks = createReadStream(join(ofStore.path, name))
+        const chunks = createReadStream(join(ofRepository.path, name))
         await unseal({ name, chunks }, key, join(folder, 'each.gz'))
       }
-      expect(readdirSync(ofStore.path).filter((name) => name.endsWith('.new'))).toEqual([])
+      expect(readdirSync(ofRepository.path).filter((name) => name.endsWith('.new'))).toEqual([])
     },
   )
 })

@@ -11,12 +11,12 @@ import {
   unsealPiece,
 } from '../../../operations/backup/changes/piece.ts'
 import { createKeyFile, type OperatorKey } from '../../../operations/backup/sealed/keys.ts'
-import { openFolderStore } from '../../../operations/backup/store/folder.ts'
+import { openFolderRepository } from '../../../operations/backup/repository/folder.ts'
 import {
   backupsAmong,
   listPieces,
   type StoredBackup,
-} from '../../../operations/backup/store/names.ts'
+} from '../../../operations/backup/repository/names.ts'
 import { readBackupsState } from '../../../operations/cluster/status/backups-state.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
@@ -30,18 +30,18 @@ import { startWorkload } from '../../e2e/workload.ts'
 import { halfPurchases } from './backups.ts'
 
 const folder = folderForAll()
-const storePath = join(folder, 'store')
+const repositoryPath = join(folder, 'store')
 const keyPath = join(folder, 'key')
-const store = openFolderStore(storePath)
+const repository = openFolderRepository(repositoryPath)
 let key: OperatorKey
 let cluster: TestCluster
 
 beforeAll(async () => {
-  mkdirSync(storePath)
+  mkdirSync(repositoryPath)
   key = await createKeyFile(keyPath)
   cluster = await startCluster({
     flags: ['--customers', '3', '--products', '3', '--sellers', '1', '--buyers', '2'],
-    environment: { ARGON2_MEMORY_KIB: '1024', BACKUP_DIR: storePath, BACKUP_KEY: key.setting },
+    environment: { ARGON2_MEMORY_KIB: '1024', BACKUP_DIR: repositoryPath, BACKUP_KEY: key.setting },
   })
 })
 afterAll(() => cluster?.remove())
@@ -49,7 +49,7 @@ afterAll(() => cluster?.remove())
 type Step = { type: string; purchaseId: string; to?: string }
 type Change = { part: string; position: number; value: ListedPayment & Command<Step>[] }
 
-const backups = async () => backupsAmong(await store.list())
+const backups = async () => backupsAmong(await repository.list())
 const newest = async () => (await backups())[0] as StoredBackup
 const lastOf = <One>(all: readonly One[]) => all.at(-1) as One
 
@@ -69,9 +69,9 @@ const untilSaved = () =>
 async function pieces() {
   const { marketplace, serial } = await newest()
   const all: (PieceManifest & { changes: Change[] })[] = []
-  for (const { name } of await listPieces(store, marketplace, serial)) {
+  for (const { name } of await listPieces(repository, marketplace, serial)) {
     const path = join(folder, 'piece.gz')
-    const manifest = await unsealPiece({ name, chunks: store.read(name) }, key, path)
+    const manifest = await unsealPiece({ name, chunks: repository.read(name) }, key, path)
     const changes: Change[] = []
     for await (const { text, ...change } of changesIn(path)) {
       changes.push({ ...change, value: JSON.parse(text)[1] })
@@ -133,7 +133,7 @@ function contentsAt(changes: Change[], positions: Positions) {
 it('begin with the first account, and each cut under load is one that a crash could leave', async () => {
   await newBuyer(cluster.report)
   await untilSaved()
-  const hasPieces = () => readdirSync(storePath).length >= 10
+  const hasPieces = () => readdirSync(repositoryPath).length >= 10
   await trade(100, () => until(hasPieces, 'pieces are stored'), 0)
   await untilSaved()
   const all = await pieces()
@@ -152,11 +152,11 @@ it('begin with the first account, and each cut under load is one that a crash co
 it('are not sent while nobody trades, also after a backup', async () => {
   await cluster.agoraMeanwhile(['backup', '--now'])
   await untilSaved()
-  const before = readdirSync(storePath)
+  const before = readdirSync(repositoryPath)
   const { groupTimeMs } = lastOf(await replicas())
   const hasPassed = async () => lastOf(await replicas()).groupTimeMs > groupTimeMs + 25_000
   await until(hasPassed, 'the clocks have been ordered several times')
-  expect(readdirSync(storePath)).toEqual(before)
+  expect(readdirSync(repositoryPath)).toEqual(before)
 })
 
 it('go on without a new backup through elections, restarts and a change of members', async () => {
@@ -184,15 +184,15 @@ it('go on without a new backup through elections, restarts and a change of membe
 it('wait while the disk of the store is missing, say so, and catch up', async () => {
   await untilSaved()
   const before = await backups()
-  renameSync(storePath, `${storePath}.away`)
-  mkdirSync(storePath)
+  renameSync(repositoryPath, `${repositoryPath}.away`)
+  mkdirSync(repositoryPath)
   const isStored = await signUp()
   await trade(50)
   const problem = () => readBackupsState(cluster.directory.path)?.changesProblem
   await until(() => String(problem()).includes('its backups are gone'), 'it is said')
   expect((await replicas())[0]?.unsaved?.changes).toBeGreaterThan(10)
-  expect(readdirSync(storePath)).toEqual([])
-  renameSync(`${storePath}.away`, storePath)
+  expect(readdirSync(repositoryPath)).toEqual([])
+  renameSync(`${repositoryPath}.away`, repositoryPath)
   await until(isStored, 'the account is stored')
   await until(() => problem() === undefined, 'the problem is over')
   expect(await backups()).toEqual(before)
@@ -200,10 +200,10 @@ it('wait while the disk of the store is missing, say so, and catch up', async ()
 
 it('that are unsent at a stop are named by down, and follow at the next start', async () => {
   await untilSaved()
-  renameSync(storePath, `${storePath}.away`)
+  renameSync(repositoryPath, `${repositoryPath}.away`)
   const isStored = await signUp()
   const { stderr } = await cluster.agoraMeanwhile(['down'])
-  renameSync(`${storePath}.away`, storePath)
+  renameSync(`${repositoryPath}.away`, repositoryPath)
   await cluster.stop()
   await cluster.start()
   expect(stderr).toContain('The last changes have not reached the store')

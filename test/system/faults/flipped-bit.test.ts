@@ -15,11 +15,12 @@ import { eventually, until } from '../../../platform/until.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 
 const folder = folderForAll()
-const store = join(folder, 'backups')
+const repository = join(folder, 'backups')
 let cluster: TestCluster
 
 const agora = (...words: string[]) => cluster.agoraMeanwhile(words)
-const stored = (): string[] => readdirSync(store).filter((name) => /^agora-.*\.age$/.test(name))
+const stored = (): string[] =>
+  readdirSync(repository).filter((name) => /^agora-.*\.age$/.test(name))
 
 async function succeeds(...words: string[]): Promise<void> {
   const { status, stderr } = await agora(...words)
@@ -70,11 +71,11 @@ async function repair(name: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  mkdirSync(store)
+  mkdirSync(repository)
   const { setting } = await createKeyFile(join(folder, 'key'))
   cluster = await startCluster({
     flags: '--customers 3 --products 3 --sellers 1 --buyers 1'.split(' '),
-    environment: { BACKUP_DIR: store, BACKUP_KEY: setting },
+    environment: { BACKUP_DIR: repository, BACKUP_KEY: setting },
   })
   await buy()
   for (const group of ['customers', 'products']) await differences(cluster, group)
@@ -112,21 +113,21 @@ it('a replica whose damaged index fails a write is named, too, and repaired in t
 it('a folder for backups that has lost its disk stays empty, until the disk is back or replaced', async () => {
   const disk = join(folder, 'unmounted')
   await cluster.stop()
-  renameSync(store, disk)
-  mkdirSync(store)
+  renameSync(repository, disk)
+  mkdirSync(repository)
   await cluster.start()
   await eventually(async () => expect(await notices()).toContain('Mount its disk'))
   expect((await agora('backup', '--now')).stderr).toContain('--now --new-disk')
   expect((await agora('doctor')).stdout).toContain('its backups are gone')
-  expect(readdirSync(store)).toEqual([])
+  expect(readdirSync(repository)).toEqual([])
 
-  renameSync(disk, store)
+  renameSync(disk, repository)
   await until(async () => !(await notices()).includes('Mount its disk'), 'backups go on', {
     pollMs: 1_000,
   })
 
-  renameSync(store, disk)
-  mkdirSync(store)
+  renameSync(repository, disk)
+  mkdirSync(repository)
   await succeeds('backup', '--now', '--new-disk')
   await succeeds('backup', '--now')
   expect(stored()).toHaveLength(2)

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { packageRoot } from '../../../platform/assets.ts'
-import type { Minio } from '../../../platform/object-store/minio.ts'
-import type { BucketConfig } from '../../../platform/object-store/s3-client.ts'
+import type { Minio } from '../../../platform/s3/minio.ts'
+import type { BucketConfig } from '../../../platform/s3/s3-client.ts'
 
 export const manual = readFileSync(join(packageRoot, 'docs/reference/object-stores.md'), 'utf8')
 

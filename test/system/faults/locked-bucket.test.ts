@@ -9,22 +9,17 @@ import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { createKeyFile } from '../../../operations/backup/sealed/keys.ts'
-import { openBucketStore } from '../../../operations/backup/store/bucket.ts'
-import { examineBucket, tryStore } from '../../../operations/backup/store/examine.ts'
-import { backupName, backupsAmong } from '../../../operations/backup/store/names.ts'
-import type { BackupStore } from '../../../operations/backup/store/store.ts'
-import { put } from '../../../operations/backup/store/testing/contract.ts'
-import { openOldestVersions } from '../../../operations/backup/store/versions.ts'
+import { openBucketRepository } from '../../../operations/backup/repository/bucket.ts'
+import { examineBucket, tryRepository } from '../../../operations/backup/repository/examine.ts'
+import { backupName, backupsAmong } from '../../../operations/backup/repository/names.ts'
+import type { BackupRepository } from '../../../operations/backup/repository/repository.ts'
+import { put } from '../../../operations/backup/repository/testing/contract.ts'
+import { openOldestVersions } from '../../../operations/backup/repository/versions.ts'
 import type { Finding } from '../../../operations/cluster/preflight/finding.ts'
 import { lamp } from '../../../operations/demo/people.ts'
-import { clientOf, settingsFor } from '../../../platform/object-store/local-store.ts'
-import {
-  type Minio,
-  mcFor,
-  policyAllowing,
-  startMinio,
-} from '../../../platform/object-store/minio.ts'
-import type { BucketConfig } from '../../../platform/object-store/s3-client.ts'
+import { clientOf, settingsFor } from '../../../platform/s3/local-server.ts'
+import { type Minio, mcFor, policyAllowing, startMinio } from '../../../platform/s3/minio.ts'
+import type { BucketConfig } from '../../../platform/s3/s3-client.ts'
 import { linux, needs, program } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
@@ -43,7 +38,7 @@ describe('a locked bucket', needs(linux, program('minio'), program('mc')), () =>
   let minio: Minio
   /** With the keys of the marketplace. */
   let bucket: BucketConfig
-  let store: BackupStore
+  let repository: BackupRepository
   let old: Machine
   let bought: { readonly token: string | undefined; readonly id: string; readonly picture: string }
   let breakInAt: string
@@ -53,9 +48,9 @@ describe('a locked bucket', needs(linux, program('minio'), program('mc')), () =>
     machines.push(machine)
     return machine
   }
-  const names = async (prefix: string) => (await store.list(prefix)).map(({ name }) => name)
+  const names = async (prefix: string) => (await repository.list(prefix)).map(({ name }) => name)
   async function examined(config: BucketConfig): Promise<string[]> {
-    await tryStore(openBucketStore(config, {}))
+    await tryRepository(openBucketRepository(config, {}))
     const findings = await examineBucket(config, AbortSignal.timeout(60_000))
     return findings.map(({ level, found, advice }) => `${level}: ${advice ?? found}`)
   }
@@ -64,7 +59,7 @@ describe('a locked bucket', needs(linux, program('minio'), program('mc')), () =>
     minio = await startMinio(join(root, 'minio'), firstPort + 1_980)
     const owners = await lockedBucket(minio.mc, minio.bucket)
     bucket = { ...owners, ...(await minio.addKeys(policyOfManual)) }
-    store = openBucketStore(bucket, {})
+    repository = openBucketRepository(bucket, {})
     old = newMachine({
       ...settingsFor('BACKUP_S3', bucket),
       ...minio.settings,
@@ -112,10 +107,10 @@ describe('a locked bucket', needs(linux, program('minio'), program('mc')), () =>
   })
 
   it('is thinned like any other', async () => {
-    const [{ marketplace = '' } = {}] = backupsAmong(await store.list())
+    const [{ marketplace = '' } = {}] = backupsAmong(await repository.list())
     const days = Array.from({ length: 70 }, (_, day) => new Date(Date.UTC(2020, 0, 1 + day)))
     const ancient = days.map((day) => backupName(marketplace, day.toISOString(), 0))
-    for (const name of ancient) await put(store, name, randomBytes(10))
+    for (const name of ancient) await put(repository, name, randomBytes(10))
     await old.succeed(['backup', '--now'])
     const left = await names('agora-2020')
     expect(left).not.toContain(ancient[0])
@@ -123,10 +118,10 @@ describe('a locked bucket', needs(linux, program('minio'), program('mc')), () =>
   })
 
   it('gives a restore all that was overwritten and deleted with the keys of the machine', async () => {
-    const [newest, earlier] = backupsAmong(await store.list())
+    const [newest, earlier] = backupsAmong(await repository.list())
     await old.succeed(['down', '--purge'])
     breakInAt = new Date().toISOString()
-    for (const name of await names('')) await put(store, name, randomBytes(100))
+    for (const name of await names('')) await put(repository, name, randomBytes(100))
     const mc = mcFor(root, bucket)
     await mc('rm', '--recursive', '--force', 'store/backups')
     await expect(
@@ -151,7 +146,7 @@ describe('a locked bucket', needs(linux, program('minio'), program('mc')), () =>
 
   it('can be rewound into a folder, which has nothing that was added later', async () => {
     const added = backupName('0123456789ab', new Date().toISOString(), 1)
-    await put(store, added, randomBytes(100))
+    await put(repository, added, randomBytes(100))
     const folder = join(root, 'before')
     await minio.mc('cp', '--recursive', '--rewind', breakInAt, 'store/backups/', `${folder}/`)
     expect(readdirSync(folder)).not.toContain(added)
@@ -169,7 +164,7 @@ describe('a locked bucket', needs(linux, program('minio'), program('mc')), () =>
 
   it('keeps a file whose lock has ended only because the policy denies deleting versions', async () => {
     await minio.mc('retention', 'clear', '--default', 'store/backups')
-    await put(store, 'picture-old', Buffer.from('old'))
+    await put(repository, 'picture-old', Buffer.from('old'))
     const [{ VersionId: versionId = '' } = {}] =
       (await clientOf(bucket).listObjectVersions('picture-old')) ?? []
     const version = { key: 'picture-old', versionId }

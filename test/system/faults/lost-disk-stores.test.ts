@@ -1,13 +1,13 @@
 /** A short `npm run drill:disk` with each real store, with Stripe, and one that must fail. */
 import { describe, expect, it } from 'vitest'
-import { localStores } from '../../../platform/object-store/local-stores.ts'
+import { localS3Servers } from '../../../platform/s3/local-servers.ts'
 import { linux, needs, program } from '../../../platform/testing/needs.ts'
 import { expectDrillToPass, runDrill } from './lost-disk.ts'
 
 describe('the drill of the lost disk', needs(linux), () => {
-  for (const [store, { programs }] of Object.entries(localStores)) {
-    it(`passes with ${store}`, needs(...programs.map(program)), async () => {
-      await expectDrillToPass(`--rounds 2 --store ${store}`)
+  for (const [kind, { programs }] of Object.entries(localS3Servers)) {
+    it(`passes with ${kind}`, needs(...programs.map(program)), async () => {
+      await expectDrillToPass(`--rounds 2 --store ${kind}`)
     })
   }
 

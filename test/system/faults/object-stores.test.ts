@@ -2,26 +2,30 @@
 import { randomBytes } from 'node:crypto'
 import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { openBucketStore } from '../../../operations/backup/store/bucket.ts'
-import { examineBucket, tryStore } from '../../../operations/backup/store/examine.ts'
-import { MiB, put, storeContract } from '../../../operations/backup/store/testing/contract.ts'
-import { openOldestVersions } from '../../../operations/backup/store/versions.ts'
+import { openBucketRepository } from '../../../operations/backup/repository/bucket.ts'
+import { examineBucket, tryRepository } from '../../../operations/backup/repository/examine.ts'
+import {
+  MiB,
+  put,
+  repositoryContract,
+} from '../../../operations/backup/repository/testing/contract.ts'
+import { openOldestVersions } from '../../../operations/backup/repository/versions.ts'
 import { checkPictureBucket } from '../../../operations/doctor/pictures.ts'
-import { openBucket } from '../../../platform/object-store/bucket.ts'
-import { clientOf, type LocalStore } from '../../../platform/object-store/local-store.ts'
-import { localStores } from '../../../platform/object-store/local-stores.ts'
-import { mcFor } from '../../../platform/object-store/minio.ts'
-import type { BucketConfig } from '../../../platform/object-store/s3-client.ts'
-import { elementsOf, textOf } from '../../../platform/object-store/xml.ts'
+import { openBucket } from '../../../platform/s3/bucket.ts'
+import { clientOf, type LocalS3 } from '../../../platform/s3/local-server.ts'
+import { localS3Servers } from '../../../platform/s3/local-servers.ts'
+import { mcFor } from '../../../platform/s3/minio.ts'
+import type { BucketConfig } from '../../../platform/s3/s3-client.ts'
+import { elementsOf, textOf } from '../../../platform/s3/xml.ts'
 import { needs, program } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { lockedBucket } from './lock-recipe.ts'
 
-for (const [kind, { programs, start }] of Object.entries(localStores)) {
+for (const [kind, { programs, start }] of Object.entries(localS3Servers)) {
   describe(kind, needs(...programs.map(program)), () => {
     const folder = folderForAll()
-    let server: LocalStore
+    let server: LocalS3
     const newBucket = () => server.addBucket(`backups-${randomBytes(4).toString('hex')}`)
 
     beforeAll(async () => {
@@ -30,14 +34,14 @@ for (const [kind, { programs, start }] of Object.entries(localStores)) {
     afterAll(() => server?.stop())
 
     describe('as a store of backups', () => {
-      storeContract(async () => {
+      repositoryContract(async () => {
         const bucket = await newBucket()
         const client = clientOf(bucket)
-        const store = openBucketStore(bucket, {})
+        const repository = openBucketRepository(bucket, {})
         // MinIO lists them for its other buckets, too.
-        onTestFinished(() => store.removeUnfinished(() => true))
+        onTestFinished(() => repository.removeUnfinished(() => true))
         return {
-          store,
+          repository,
           leaveUnfinished: (name) => client.getMultipartUploadId(name),
           unfinished: async () =>
             elementsOf('Upload', (await client.getObject('/', { uploads: '' })) ?? '')
@@ -48,15 +52,15 @@ for (const [kind, { programs, start }] of Object.entries(localStores)) {
 
       it('lists more than a page, also for a restore', async () => {
         const bucket = await newBucket()
-        const store = openBucketStore(bucket, {})
+        const repository = openBucketRepository(bucket, {})
         const names = Array.from({ length: 1_020 }, (_, place) => `changes-${10_000 + place}`)
         for (let at = 0; at < names.length; at += 10) {
           await Promise.all(
-            names.slice(at, at + 10).map((name) => put(store, name, randomBytes(10))),
+            names.slice(at, at + 10).map((name) => put(repository, name, randomBytes(10))),
           )
         }
         const toRestore = openOldestVersions(bucket, { warn: expect.unreachable })
-        for (const one of [store, toRestore]) {
+        for (const one of [repository, toRestore]) {
           const listed = await one.list('changes-', 'changes-10009')
           expect(listed.map(({ name }) => name)).toEqual(names.slice(10))
           expect(await buffer(one.read('changes-10000'))).toHaveLength(10)
@@ -70,16 +74,18 @@ for (const [kind, { programs, start }] of Object.entries(localStores)) {
       })
 
       it('fails the probe with keys that may only read', async () => {
-        const store = openBucketStore({ ...server.bucket, ...server.readOnlyKeys }, {})
-        expect(await store.list()).toEqual([])
-        await expect(tryStore(store)).rejects.toThrow('to write files; allow them s3:PutObject')
+        const repository = openBucketRepository({ ...server.bucket, ...server.readOnlyKeys }, {})
+        expect(await repository.list()).toEqual([])
+        await expect(tryRepository(repository)).rejects.toThrow(
+          'to write files; allow them s3:PutObject',
+        )
       })
 
       it('is not taken for empty if its name is misspelt', async () => {
         const bucket = { ...server.bucket, url: `${server.bucket.url}-misspelt` }
         const toRestore = openOldestVersions(bucket, { warn: expect.unreachable })
-        for (const store of [openBucketStore(bucket, {}), toRestore]) {
-          await expect(store.list()).rejects.toThrow('does not exist')
+        for (const repository of [openBucketRepository(bucket, {}), toRestore]) {
+          await expect(repository.list()).rejects.toThrow('does not exist')
         }
       })
     })
@@ -91,17 +97,17 @@ for (const [kind, { programs, start }] of Object.entries(localStores)) {
         async () => {
           const mc = mcFor(folder, server.bucket)
           const bucket = await lockedBucket(mc, server.bucket)
-          const store = openBucketStore(bucket, {})
+          const repository = openBucketRepository(bucket, {})
           const files = { 'agora-large': randomBytes(6 * MiB), 'changes-1': randomBytes(10) }
           for (const [name, bytes] of Object.entries(files)) {
-            await put(store, name, bytes)
-            await put(store, name, randomBytes(20))
+            await put(repository, name, bytes)
+            await put(repository, name, randomBytes(20))
           }
           await expect(
             mc('rm', '--recursive', '--force', '--versions', 'store/backups'),
           ).rejects.toThrow()
           await mc('rm', '--recursive', '--force', 'store/backups')
-          expect(await store.list('')).toEqual([])
+          expect(await repository.list('')).toEqual([])
           const toRestore = openOldestVersions(bucket, { warn: expect.unreachable })
           for (const [name, bytes] of Object.entries(files)) {
             expect(await toRestore.list(name)).toEqual([{ name, sizeBytes: bytes.length }])

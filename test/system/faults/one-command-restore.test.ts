@@ -22,7 +22,11 @@ import { usualRules } from '../../../buyer/config.ts'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { type Manifest, seal, unseal } from '../../../operations/backup/sealed/archive.ts'
 import { createKeyFile, type OperatorKey } from '../../../operations/backup/sealed/keys.ts'
-import { backupName, backupsAmong, piecesPrefix } from '../../../operations/backup/store/names.ts'
+import {
+  backupName,
+  backupsAmong,
+  piecesPrefix,
+} from '../../../operations/backup/repository/names.ts'
 import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
 import { madeWith } from '../../../operations/cluster/directory/made-with.ts'
 import { runningProcesses, surroundingsOf } from '../../../operations/cluster/processes/running.ts'
@@ -40,10 +44,10 @@ import { openTerminal, pseudoTerminal } from '../../terminal.ts'
 import { Machine, type Settings } from './machines.ts'
 
 const root = folderForAll()
-const store = join(root, 'backups')
+const repository = join(root, 'backups')
 const keyFile = join(root, 'backup.key')
 const restore = ['restore', '--key', keyFile]
-const access = { BACKUP_DIR: store }
+const access = { BACKUP_DIR: repository }
 const disk = mountSmallDisk()
 /** Each data directory that may have processes, with its machine. */
 const started: [Machine, string][] = []
@@ -54,7 +58,7 @@ let oldReport: ReadyReport
 let bought: { readonly token: string | undefined; readonly itemId: string; readonly id: string }
 
 const stored = (): string[] =>
-  readdirSync(store)
+  readdirSync(repository)
     .filter((name) => name.startsWith('agora-') && name.endsWith('.tar.age'))
     .sort()
 const newest = (): string => stored().at(-1) ?? ''
@@ -78,7 +82,7 @@ async function buyOne(report: ReadyReport, itemId: string) {
 /** Writes the newest backup again into `folder`, with another manifest. Resolves with its path. */
 async function resealed(folder: string, change: (manifest: Manifest) => Manifest): Promise<string> {
   const plain = join(root, 'plain.gz')
-  const source = { name: newest(), chunks: createReadStream(join(store, newest())) }
+  const source = { name: newest(), chunks: createReadStream(join(repository, newest())) }
   const manifest = change(await unseal(source, key, plain))
   const path = join(folder, backupName(manifest.marketplace, manifest.takenAt, manifest.serial))
   await writeFile(path, seal(plain, manifest, key.machineKey))
@@ -94,7 +98,7 @@ const asNewest = (manifest: Manifest): Manifest => ({
 
 describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
   beforeAll(async () => {
-    mkdirSync(store)
+    mkdirSync(repository)
     key = await createKeyFile(keyFile)
     const settings = {
       ...access,
@@ -155,13 +159,13 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
       const settings = { ...manifest.carried.settings, ...reaching }
       return { ...manifest, carried: { ...manifest.carried, settings } }
     })
-    const hasNote = (): boolean => readdirSync(store).some((name) => name.endsWith('.json'))
+    const hasNote = (): boolean => readdirSync(repository).some((name) => name.endsWith('.json'))
     await until(hasNote, 'the real marketplace has written what it writes within the hour')
     // The real marketplace may still be storing its last changes.
     const ownChanges = piecesPrefix(
       backupsAmong([{ name: newest(), sizeBytes: 0 }])[0]?.marketplace ?? '',
     )
-    const files = (): string[] => filesIn(store).filter((name) => !name.startsWith(ownChanges))
+    const files = (): string[] => filesIn(repository).filter((name) => !name.startsWith(ownChanges))
     const before = { env: old.readEnv(), files: files() }
     const { said } = await old.succeed([...restore, '--rehearse', file], reaching)
     expect(said).toMatch(/The audit has checked [1-9]\d* purchases.* no differences/)
@@ -214,7 +218,7 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     const otherKey = join(root, 'other.key')
     await createKeyFile(otherKey)
     expect(await refusal(['restore', '--key', otherKey])).toContain('another key file')
-    expect(await refusal(['restore', join(store, newest())])).toContain('Add --key')
+    expect(await refusal(['restore', join(repository, newest())])).toContain('Add --key')
     expect(await refusal(restore)).toContain('Add --yes')
     const ofInit = { ...access, CLUSTER_SECRET: 'a secret that init has made', CURRENCY: 'EUR' }
     expect(await refusal([...restore, '--yes'], ofInit)).toMatch(
@@ -223,7 +227,7 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     expect(existsSync(join(machine.folder, '.agora'))).toBe(false)
 
     const good = newest()
-    const cut = await resealed(store, asNewest)
+    const cut = await resealed(repository, asNewest)
     onTestFinished(() => rmSync(cut))
     writeFileSync(cut, readFileSync(cut).subarray(0, -20))
     expect(await refusal([...restore, '--yes'])).toMatch(
@@ -254,7 +258,7 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     async () => {
       const dataDir = join(disk?.path ?? '', 'data')
       const machine = newMachine('small', undefined, [dataDir])
-      const words = [...restore, join(store, newest()), '--yes', '--data-dir', dataDir]
+      const words = [...restore, join(repository, newest()), '--yes', '--data-dir', dataDir]
       for (const leaveKb of [0, 30_000]) {
         disk?.fill(leaveKb)
         const { code, said } = await machine.run(words)
@@ -273,7 +277,7 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     const words = [...restore, '--yes', '--json']
     const name = newest()
     writeFileSync(
-      join(store, `${name.replace('agora-2', 'agora-3')}.77.new`),
+      join(repository, `${name.replace('agora-2', 'agora-3')}.77.new`),
       'an interrupted upload',
     )
     const decrypted = (): string[] => filesIn(directory.path).filter((one) => one.endsWith('.gz'))
@@ -288,7 +292,7 @@ describe('./agora restore --key', { ...needs(linux), timeout: 600_000 }, () => {
     })
     expect([runningProcesses(directory), decrypted()]).toEqual([[], []])
 
-    const later = await resealed(store, asNewest)
+    const later = await resealed(repository, asNewest)
     const second = machine.start(words, access)
     const hasPayments = (): boolean =>
       existsSync(ledger) && readFileSync(ledger, 'utf8').includes(bought.id)

@@ -7,11 +7,11 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createKeyFile } from '../../../operations/backup/sealed/keys.ts'
-import { backupsAmong } from '../../../operations/backup/store/names.ts'
+import { backupsAmong } from '../../../operations/backup/repository/names.ts'
 import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { lamp } from '../../../operations/demo/people.ts'
-import type { LocalStore } from '../../../platform/object-store/local-store.ts'
-import { localStores } from '../../../platform/object-store/local-stores.ts'
+import type { LocalS3 } from '../../../platform/s3/local-server.ts'
+import { localS3Servers } from '../../../platform/s3/local-servers.ts'
 import { linux, needs, program } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
@@ -19,25 +19,25 @@ import { eventually, until } from '../../../platform/until.ts'
 import { newSeller, png } from '../../e2e/people.ts'
 import { Machine } from './machines.ts'
 
-const { minio } = localStores
+const { minio } = localS3Servers
 const root = folderForAll()
-const store = join(root, 'backups')
+const repository = join(root, 'backups')
 const keyFile = join(root, 'backup.key')
 const shape = `--customers 1 --products 1 --sellers 1 --buyers 1 --base-port ${firstPort}`.split(
   ' ',
 )
 const machines: Machine[] = []
 
-let bucket: LocalStore
+let bucket: LocalS3
 let machine: Machine
 let report: ReadyReport
 
 const stored = (prefix: string): string[] =>
-  readdirSync(store).filter((name) => name.startsWith(prefix) && name.endsWith('.tar.age'))
+  readdirSync(repository).filter((name) => name.startsWith(prefix) && name.endsWith('.tar.age'))
 const copies = (): string[] => stored('picture-')
 
 function newMachine(name: string, settings: Readonly<Record<string, string>>): Machine {
-  machines.push(new Machine(join(root, name), { BACKUP_DIR: store, ...settings }))
+  machines.push(new Machine(join(root, name), { BACKUP_DIR: repository, ...settings }))
   return machines.at(-1) as Machine
 }
 
@@ -68,7 +68,7 @@ describe('the pictures of a bucket', options, () => {
   let forged: string
 
   beforeAll(async () => {
-    mkdirSync(store)
+    mkdirSync(repository)
     const { setting } = await createKeyFile(keyFile)
     bucket = await minio.start(join(root, 'old-bucket'), firstPort + 1_980)
     machine = newMachine('old', { BACKUP_KEY: setting, ARGON2_MEMORY_KIB: '1024' })
@@ -95,7 +95,7 @@ describe('the pictures of a bucket', options, () => {
   })
 
   it('are checked by a rehearsal', async () => {
-    writeFileSync(join(store, forged), 'something else')
+    writeFileSync(join(repository, forged), 'something else')
     const { said } = await machine.succeed(['restore', '--key', keyFile, '--rehearse'])
     expect(said).toContain(`${forged} is damaged or forged`)
     expect(said).toContain("no sound copy of 1 of the bucket's 2 pictures")
@@ -142,7 +142,7 @@ describe('the pictures of a bucket', options, () => {
     await eventually(() => {
       const backups = backupsAmong(stored('agora-').map((name) => ({ name, sizeBytes: 0 })))
       const older = backups.sort((a, b) => b.takenAtMs - a.takenAtMs).slice(1)
-      for (const { name } of older) rmSync(join(store, name), { force: true })
+      for (const { name } of older) rmSync(join(repository, name), { force: true })
       expect(copies()).toEqual(before)
     })
   })

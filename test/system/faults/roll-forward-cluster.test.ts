@@ -15,9 +15,9 @@ import { rollForward } from '../../../operations/backup/changes/roll-forward.ts'
 import { readHeader } from '../../../operations/backup/read.ts'
 import { unseal } from '../../../operations/backup/sealed/archive.ts'
 import { newKey } from '../../../operations/backup/sealed/keys.ts'
-import { openFolderStore } from '../../../operations/backup/store/folder.ts'
-import { backupsAmong, listPieces } from '../../../operations/backup/store/names.ts'
-import type { BackupStore } from '../../../operations/backup/store/store.ts'
+import { openFolderRepository } from '../../../operations/backup/repository/folder.ts'
+import { backupsAmong, listPieces } from '../../../operations/backup/repository/names.ts'
+import type { BackupRepository } from '../../../operations/backup/repository/repository.ts'
 import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { goodCard, lamp } from '../../../operations/demo/people.ts'
 import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
@@ -27,9 +27,9 @@ import { startWorkload } from '../../e2e/workload.ts'
 import { contentsOf } from './backups.ts'
 
 const { key } = await newKey()
-const storeFolder = folderForAll()
-const store = openFolderStore(storeFolder)
-const sourceOf = (name: string) => ({ name, chunks: store.read(name) })
+const repositoryFolder = folderForAll()
+const repository = openFolderRepository(repositoryFolder)
+const sourceOf = (name: string) => ({ name, chunks: repository.read(name) })
 
 /** What the usual workload lacks: new accounts, a large picture, shipping and a refund. */
 async function tradeOnce(report: ReadyReport): Promise<void> {
@@ -57,20 +57,20 @@ const atMost = (positions: Positions, end: Positions): Positions =>
   )
 
 /** The same pieces, with no cut beyond `end`: a backup's snapshots come a little after its cut. */
-async function storeEndingAt(end: Positions, marketplace: string): Promise<BackupStore> {
+async function repositoryEndingAt(end: Positions, marketplace: string): Promise<BackupRepository> {
   const folder = temporaryFolder()
   const content = join(folder, 'content.gz')
-  for (const { name } of await listPieces(store, marketplace, 0)) {
+  for (const { name } of await listPieces(repository, marketplace, 0)) {
     const piece = await unsealPiece(sourceOf(name), key, content)
     const cuts = piece.cuts.map((cut) => ({ ...cut, positions: atMost(cut.positions, end) }))
     const about = { ...piece, from: atMost(piece.from, end), cuts }
     await writeFile(join(folder, name), sealPiece(content, about, key.machineKey))
   }
-  return openFolderStore(folder)
+  return openFolderRepository(folder)
 }
 
 async function hasReached(end: Positions, marketplace: string): Promise<boolean> {
-  const last = (await listPieces(store, marketplace, 0)).at(-1)
+  const last = (await listPieces(repository, marketplace, 0)).at(-1)
   const cut = last && (await readPieceManifest(sourceOf(last.name), key)).cuts.at(-1)
   return Object.entries(end).every(([part, at]) => (cut?.positions[part] ?? -1) >= at)
 }
@@ -82,7 +82,7 @@ it('a backup that is rolled forward to the position of a later one has its rows'
       PRODUCT_GROUPS: '2',
       ARGON2_MEMORY_KIB: '1024',
       COMMISSION_PERCENT: '7',
-      BACKUP_DIR: storeFolder,
+      BACKUP_DIR: repositoryFolder,
       BACKUP_KEY: key.setting,
       BACKUP_CHANGES_SECONDS: '4',
     },
@@ -91,7 +91,8 @@ it('a backup that is rolled forward to the position of a later one has its rows'
   const { report } = cluster
   const workload = await startWorkload(report, { sellers: 2, buyers: 4, restMs: 50 })
   onTestFinished(() => workload.stop())
-  const pieces = () => readdirSync(storeFolder).filter((name) => name.startsWith('changes-')).length
+  const pieces = () =>
+    readdirSync(repositoryFolder).filter((name) => name.startsWith('changes-')).length
   await until(() => pieces() > 0, 'changes follow the first backup')
   await tradeOnce(report)
   await tradeOnce(report)
@@ -102,7 +103,7 @@ it('a backup that is rolled forward to the position of a later one has its rows'
   await until(() => pieces() > before + 1, 'more pieces are stored')
   expect(await cluster.agoraMeanwhile(['backup', '--now'])).toMatchObject({ status: 0 })
 
-  const names = backupsAmong(await store.list()).map(({ name }) => name)
+  const names = backupsAmong(await repository.list()).map(({ name }) => name)
   const [first, later] = [await unpack(String(names.at(-1))), await unpack(String(names[0]))]
   const { marketplace } = later.found.manifest
   await until(() => hasReached(later.positions, marketplace), 'the changes have passed the backup')
@@ -112,8 +113,8 @@ it('a backup that is rolled forward to the position of a later one has its rows'
     expect(expected.rows[table]?.length, table).toBeGreaterThan(began.rows[table]?.length ?? 0)
   }
 
-  const ending = await storeEndingAt(later.positions, marketplace)
-  const { totals } = await rollForward({ ...first, store: ending, key })
+  const ending = await repositoryEndingAt(later.positions, marketplace)
+  const { totals } = await rollForward({ ...first, repository: ending, key })
   expect((await readHeader(first.path)).positions).toEqual(later.positions)
   expect(await contentsOf(first.path)).toEqual(expected)
   expect(totals).toEqual(later.found.manifest.totals)

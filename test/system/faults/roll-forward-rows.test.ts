@@ -19,7 +19,7 @@ import { type GroupRows, isBackedUp, rowsLines } from '../../../operations/backu
 import { readHeader } from '../../../operations/backup/read.ts'
 import { manifestSchema } from '../../../operations/backup/sealed/archive.ts'
 import { newKey } from '../../../operations/backup/sealed/keys.ts'
-import { openFolderStore } from '../../../operations/backup/store/folder.ts'
+import { openFolderRepository } from '../../../operations/backup/repository/folder.ts'
 import { readContents } from '../../../operations/restore/restore.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 import { assetPath } from '../../../platform/assets.ts'
@@ -50,7 +50,7 @@ const { dataVersion: oldVersion } = latestRelease
 const { key } = await newKey()
 const postgres = scratchPostgres()
 const folder = folderForAll()
-const storeFolder = join(folder, 'store')
+const repositoryFolder = join(folder, 'store')
 
 /** By log index. The stored commands are followed by an upgrade, and by two days without trade. */
 function logOf(group: Group): Log {
@@ -122,7 +122,7 @@ async function writeBackup(path: string, rows: GroupRows[], cut: number, positio
 
 /** Applies one log index at a time, with the feed, as a replica does. Takes a backup at each cut. */
 beforeAll(async () => {
-  mkdirSync(storeFolder)
+  mkdirSync(repositoryFolder)
   const replicas = await Promise.all(
     groups.map(async ({ application, ...about }) => {
       const client = await freshDatabase(postgres())
@@ -144,7 +144,7 @@ beforeAll(async () => {
     if (cut % 2 === 1) continue
     const cuts = [cut - 1, cut].map((one) => ({ atMs: timeOf(one), positions: positionsOf(one) }))
     const plan = { serial: cut, previous: cut - 2, from: positionsOf(cut - 2), cuts, changeAt }
-    await writePiece(storeFolder, key.machineKey, plan)
+    await writePiece(repositoryFolder, key.machineKey, plan)
   }
   for (const { client } of replicas) await client.end()
 })
@@ -158,7 +158,7 @@ function optionsFor(cut: number, backup = backupOf(cut)): RollOptions {
   const about = { totals: {}, carried: { settings: {} }, sizeBytes: 0, sha256: '' }
   const manifest = manifestSchema.parse({ marketplace, serial: cut, takenAt, ...about })
   const found = { name: 'monday', manifest }
-  return { found, store: openFolderStore(storeFolder), key, path, workFolder }
+  return { found, repository: openFolderRepository(repositoryFolder), key, path, workFolder }
 }
 
 it.each([
@@ -227,11 +227,14 @@ it('migrates the rows of an earlier data version', async () => {
     end[group] = Number(positionsOf(CUTS)[group])
     await client.end()
   }
-  const store = temporaryFolder()
-  await writeBackup(join(store, 'old.gz'), rows, 1, from)
+  const repository = temporaryFolder()
+  await writeBackup(join(repository, 'old.gz'), rows, 1, from)
   const cuts = [{ atMs: timeOf(2), positions: end }]
-  await writePiece(store, key.machineKey, { serial: 2, previous: 1, from, cuts, changeAt })
-  const options = { ...optionsFor(1, join(store, 'old.gz')), store: openFolderStore(store) }
+  await writePiece(repository, key.machineKey, { serial: 2, previous: 1, from, cuts, changeAt })
+  const options = {
+    ...optionsFor(1, join(repository, 'old.gz')),
+    repository: openFolderRepository(repository),
+  }
   await rollForward(options)
   const expected = Object.entries((await contentsOf(backupOf(CUTS))).rows)
   expect((await contentsOf(options.path)).rows).toEqual(
@@ -247,12 +250,12 @@ it.each([
     /^Change \d+ of customers cannot be applied/,
   ],
 ])('keeps the backup if a command cannot be applied (%#)', async (command, failure) => {
-  const store = temporaryFolder()
+  const repository = temporaryFolder()
   const from = positionsOf(4)
   const cuts = [{ atMs: timeOf(5), positions: { ...from, customers: Number(from.customers) + 1 } }]
   const plan = { serial: 5, previous: 4, from, cuts, changeAt: () => [command] }
-  await writePiece(store, key.machineKey, plan)
-  const options = { ...optionsFor(4), store: openFolderStore(store) }
+  await writePiece(repository, key.machineKey, plan)
+  const options = { ...optionsFor(4), repository: openFolderRepository(repository) }
   await expect(rollForward(options)).rejects.toThrow(failure)
   expect(readFileSync(options.path).equals(readFileSync(backupOf(4)))).toBe(true)
   expect(readdirSync(options.workFolder)).toEqual(['plain.gz'])

@@ -5,17 +5,17 @@ import { join } from 'node:path'
 import { expect } from 'vitest'
 import { unsealPiece } from '../../../operations/backup/changes/piece.ts'
 import type { OperatorKey } from '../../../operations/backup/sealed/keys.ts'
-import type { BackupStore } from '../../../operations/backup/store/store.ts'
+import type { BackupRepository } from '../../../operations/backup/repository/repository.ts'
 import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { eventually } from '../../../platform/until.ts'
 import { newBuyer } from '../../e2e/people.ts'
 
-export const lastPiece = async (store: BackupStore): Promise<string> =>
-  (await store.list('changes-')).at(-1)?.name ?? ''
+export const lastPiece = async (repository: BackupRepository): Promise<string> =>
+  (await repository.list('changes-')).at(-1)?.name ?? ''
 
 /** Resolves with a time up to which the store has all that has happened so far. */
 export async function storedUpTo(
-  store: BackupStore,
+  repository: BackupRepository,
   key: OperatorKey,
   report: ReadyReport,
 ): Promise<string> {
@@ -26,8 +26,8 @@ export async function storedUpTo(
   const path = join(scratch.path, 'piece')
   let atMs = 0
   await eventually(async () => {
-    const name = await lastPiece(store)
-    const { cuts } = await unsealPiece({ name, chunks: store.read(name) }, key, path)
+    const name = await lastPiece(repository)
+    const { cuts } = await unsealPiece({ name, chunks: repository.read(name) }, key, path)
     atMs = cuts.at(-1)?.atMs ?? 0
     expect(atMs).toBeGreaterThan(askedAtMs)
   })

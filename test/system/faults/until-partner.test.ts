@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
 import type { AuditReport } from '../../../operations/audit/audit.ts'
 import { createKeyFile } from '../../../operations/backup/sealed/keys.ts'
-import { openFolderStore } from '../../../operations/backup/store/folder.ts'
+import { openFolderRepository } from '../../../operations/backup/repository/folder.ts'
 import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { lamp, usd } from '../../../operations/demo/people.ts'
 import { linux, needs } from '../../../platform/testing/needs.ts'
@@ -105,7 +105,7 @@ describe('./agora restore --until in a consortium', { ...needs(linux), timeout: 
     cups = await buy(sud, { Cup: 2 })
     bowls = await buy(sud, { Bowl: 2 })
     const [ofCups, ofBowls] = [await orderAtNord('Cup'), await orderAtNord('Bowl')]
-    const stored = () => storedUpTo(openFolderStore(folder), key, sud.report)
+    const stored = () => storedUpTo(openFolderRepository(folder), key, sud.report)
     time = await stored()
 
     const oneCup = [{ itemId: ofCups.lines[0]?.itemId ?? '', quantity: 1 }]

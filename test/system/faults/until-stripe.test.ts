@@ -3,7 +3,7 @@ import { mkdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { createKeyFile } from '../../../operations/backup/sealed/keys.ts'
-import { openFolderStore } from '../../../operations/backup/store/folder.ts'
+import { openFolderRepository } from '../../../operations/backup/repository/folder.ts'
 import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { lamp, usd } from '../../../operations/demo/people.ts'
 import { linux, needs } from '../../../platform/testing/needs.ts'
@@ -44,7 +44,7 @@ const atStripe = ({ checkoutId }: Begun) =>
 it('moves no money at Stripe, and books or lists all that has moved', needs(linux), async () => {
   const [folder, keyFile] = [join(root, 'backups'), join(root, 'backup.key')]
   mkdirSync(folder)
-  const [store, key] = [openFolderStore(folder), await createKeyFile(keyFile)]
+  const [repository, key] = [openFolderRepository(folder), await createKeyFile(keyFile)]
   const own = new Machine(join(root, 'machine'), {
     ...stripe.variables,
     BACKUP_DIR: folder,
@@ -65,7 +65,7 @@ it('moves no money at Stripe, and books or lists all that has moved', needs(linu
   const { id: itemId } = (await seller.createItem({ ...lamp, price: usd(1_000), quantity: 9 })).item
   const refunded = await pay(await begin(report, 'refunded', itemId))
   const waiting = await begin(report, 'waiting', itemId)
-  const time = await storedUpTo(store, key, report)
+  const time = await storedUpTo(repository, key, report)
 
   await pay(waiting)
   const late = await pay(await begin(report, 'late', itemId))
@@ -74,7 +74,7 @@ it('moves no money at Stripe, and books or lists all that has moved', needs(linu
     await own.succeed(['refund', one.id])
     await until(() => atStripe(one)?.refunded === 1_000, 'it is refunded')
   }
-  await storedUpTo(store, key, report)
+  await storedUpTo(repository, key, report)
   await own.succeed(['down'])
   renameSync(join(own.folder, '.agora'), join(own.folder, '.agora-old'))
 

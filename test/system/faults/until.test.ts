@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import { createKeyFile, type OperatorKey } from '../../../operations/backup/sealed/keys.ts'
-import { openFolderStore } from '../../../operations/backup/store/folder.ts'
+import { openFolderRepository } from '../../../operations/backup/repository/folder.ts'
 import { ClusterDirectory } from '../../../operations/cluster/directory.ts'
 import { runningProcesses } from '../../../operations/cluster/processes/running.ts'
 import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
@@ -23,7 +23,7 @@ import { lastPiece, storedUpTo } from './stored.ts'
 
 const root = folderForAll()
 const folder = join(root, 'backups')
-const store = openFolderStore(folder)
+const repository = openFolderRepository(folder)
 const keyFile = join(root, 'backup.key')
 const restore = ['restore', '--key', keyFile, '--yes']
 const address = { name: 'Bo Lind', line1: '12 Main Street', city: 'Boulder', country: 'US' }
@@ -56,7 +56,7 @@ async function order(username: string, known?: BuyerClient): Promise<Ordered> {
   return { buyer, purchaseId, orderId: placed?.id ?? 0 }
 }
 
-const stored = (): Promise<string> => storedUpTo(store, key, report)
+const stored = (): Promise<string> => storedUpTo(repository, key, report)
 
 const json = async (...words: string[]) =>
   JSON.parse((await machine.succeed([...words, '--json'])).out)
@@ -134,7 +134,7 @@ describe('./agora restore --until', { ...needs(linux), timeout: 600_000 }, () =>
   })
 
   it('names a damaged piece, with a command that restores what is sound', async () => {
-    const name = await lastPiece(store)
+    const name = await lastPiece(repository)
     const bytes = readFileSync(join(folder, name))
     writeFileSync(join(folder, name), bytes.subarray(0, -20))
     const words = [...restore, '--rehearse']

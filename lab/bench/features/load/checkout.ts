@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { rollForward } from '../../../../operations/backup/changes/roll-forward.ts'
 import { unseal } from '../../../../operations/backup/sealed/archive.ts'
 import { createKeyFile, readKeyFile } from '../../../../operations/backup/sealed/keys.ts'
-import { openStore } from '../../../../operations/backup/store/open.ts'
+import { openRepository } from '../../../../operations/backup/repository/open.ts'
 import { readStatus } from '../../../../operations/cluster/status/status.ts'
 import { findNewest } from '../../../../operations/restore/find.ts'
 import { seldom, until } from '../../../../platform/until.ts'
@@ -68,7 +68,7 @@ async function roll(market: Market): Promise<Figures> {
   await untilAllIsStored(market)
   await market.cluster.stop()
   const key = await readKeyFile(keyFileOf(market))
-  const store = openStore({ kind: 'folder', path: backupsOf(market) })
+  const store = openRepository({ kind: 'folder', path: backupsOf(market) })
   const found = await findNewest(store, key)
   const path = join(workFolder, 'backup.gz')
   await unseal(found.open(), key, path)

@@ -5,8 +5,8 @@ import { anySignal, unlessAborted } from '../../../../platform/abort.ts'
 import type { Chunks } from '../../checksums.ts'
 import { DamagedBackup } from '../../sealed/encrypted-tar.ts'
 import type { OperatorKey } from '../../sealed/keys.ts'
-import { pieceName, type StoredPiece } from '../../store/names.ts'
-import type { BackupStore } from '../../store/store.ts'
+import { pieceName, type StoredPiece } from '../../repository/names.ts'
+import type { BackupRepository } from '../../repository/repository.ts'
 import { type PieceManifest, unsealPiece } from '../piece.ts'
 
 export type FetchedPiece = {
@@ -17,7 +17,7 @@ export type FetchedPiece = {
 }
 
 type Job = {
-  readonly store: BackupStore
+  readonly repository: BackupRepository
   readonly key: OperatorKey
   /** For the decrypted files. The caller empties it in the end. */
   readonly folder: string
@@ -59,16 +59,16 @@ export async function* fetchPieces(
 
 async function fetchOne({ name }: StoredPiece, job: Job): Promise<FetchedPiece> {
   const path = join(job.folder, `${name}.gz`)
-  const chunks = untilAborted(job.store.read(name), job.signal)
+  const chunks = untilAborted(job.repository.read(name), job.signal)
   const advice = 'The later changes need it.'
   const manifest = await unsealPiece({ name, chunks, advice }, job.key, path)
-  // Names are not signed, so anybody who can write to the store could pass off another piece.
+  // Names are not signed, so anybody who can write to the repository could pass off another piece.
   const signedName = pieceName(manifest.marketplace, manifest.serial)
   if (signedName !== name) throw new DamagedBackup(`${name} was renamed: it is ${signedName}.`)
   return { name, manifest, path }
 }
 
-/** Does not wait for a store that hangs. */
+/** Does not wait for a repository that hangs. */
 async function* untilAborted(chunks: Chunks, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   const iterator = chunks[Symbol.asyncIterator]()
   try {

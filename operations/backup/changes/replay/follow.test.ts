@@ -14,9 +14,9 @@ import { AppError } from '../../../../common/errors.ts'
 import { folderForEach, temporaryFolder } from '../../../../platform/testing/temporary-folder.ts'
 import { seal } from '../../sealed/archive.ts'
 import { newKey } from '../../sealed/keys.ts'
-import { openFolderStore } from '../../store/folder.ts'
-import { backupName, listPieces, pieceName } from '../../store/names.ts'
-import type { BackupStore } from '../../store/store.ts'
+import { openFolderRepository } from '../../repository/folder.ts'
+import { backupName, listPieces, pieceName } from '../../repository/names.ts'
+import type { BackupRepository } from '../../repository/repository.ts'
 import { marketplace, type PiecePlan, writePiece } from '../pieces.fixture.ts'
 import { fetchPieces } from './fetch.ts'
 import { DamagedChanges, follow } from './follow.ts'
@@ -33,7 +33,7 @@ const upTo = (last: number, first = 1): number[] =>
 const nameOf = (serial: number): string => pieceName(marketplace, serial)
 const pathOf = (serial: number): string => join(folder, nameOf(serial))
 
-function store(
+function repository(
   previous: number,
   serial: number,
   more: Partial<PiecePlan> = {},
@@ -47,7 +47,7 @@ function store(
 type Options = {
   readonly untilMs?: number
   readonly positions?: ReturnType<typeof at>
-  readonly read?: BackupStore['read']
+  readonly read?: BackupRepository['read']
   readonly signal?: AbortSignal
 }
 
@@ -55,14 +55,14 @@ type Options = {
 async function followed(options: Options = {}) {
   const { untilMs = Number.POSITIVE_INFINITY, positions = at(1) } = options
   const { signal = new AbortController().signal } = options
-  const plain = openFolderStore(folder)
-  const store = { ...plain, read: options.read ?? plain.read }
+  const plain = openFolderRepository(folder)
+  const repository = { ...plain, read: options.read ?? plain.read }
   const work = temporaryFolder()
   const spool = new Spool(work)
-  const stored = await listPieces(store, marketplace, 1)
-  const pieces = fetchPieces(stored, { store, key, folder: work, signal, onPassed() {} })
+  const stored = await listPieces(repository, marketplace, 1)
+  const pieces = fetchPieces(stored, { repository, key, folder: work, signal, onPassed() {} })
   const backup = { marketplace, serial: 1, takenAt }
-  const reached = await follow(pieces, { backup, positions, store, untilMs, spool })
+  const reached = await follow(pieces, { backup, positions, repository, untilMs, spool })
   const collected: number[] = []
   for await (const lines of spool.batchesOf('customers')) {
     for (const [position, change] of lines) {
@@ -74,7 +74,7 @@ async function followed(options: Options = {}) {
 }
 
 beforeEach(async () => {
-  for (const serial of [4, 7, 10]) await store(serial - 3, serial)
+  for (const serial of [4, 7, 10]) await repository(serial - 3, serial)
 })
 
 it('collects each change once, up to the last cut', async () => {
@@ -88,8 +88,8 @@ it('collects each change once, up to the last cut', async () => {
 })
 
 it('collects each change once where pieces overlap', async () => {
-  await store(4, 8)
-  await store(1, 5)
+  await repository(4, 8)
+  await repository(1, 5)
   expect((await followed()).collected).toEqual(upTo(10, 2))
 })
 
@@ -110,13 +110,13 @@ it('stops at the last cut that is not later than the given time', async () => {
 })
 
 it('goes by serials if the clock was set back, and never dates a cut before the backup', async () => {
-  await store(10, 11, { cuts: [{ atMs: timeOf(-86_400), positions: at(11) }] })
+  await repository(10, 11, { cuts: [{ atMs: timeOf(-86_400), positions: at(11) }] })
   expect(await followed()).toMatchObject({ atMs: timeOf(0), collected: upTo(11, 2) })
   expect((await followed({ untilMs: timeOf(8) })).collected).toEqual(upTo(8, 2))
 })
 
 it('ends where a later backup has begun a new stream, and misses that backup', async () => {
-  await store(20, 22, { stream: 20 })
+  await repository(20, 22, { stream: 20 })
   await expect(followed()).rejects.toMatchObject({
     message: expect.stringContaining(`${nameOf(22)} follows a later backup, with the number 20`),
     soundUntilMs: timeOf(10),
@@ -139,19 +139,19 @@ const damages: readonly (readonly [what: string, says: string, cause: () => unkn
   [
     'forged with the public key',
     'is forged',
-    () => store(4, 7, {}, { ...key.machineKey, signingSeed: randomBytes(32) }),
+    () => repository(4, 7, {}, { ...key.machineKey, signingSeed: randomBytes(32) }),
   ],
   [
     'made for another key',
     'was made for another key',
-    async () => store(4, 7, {}, (await newKey()).key.machineKey),
+    async () => repository(4, 7, {}, (await newKey()).key.machineKey),
   ],
   ['replaced by the one before it', 'was renamed', () => copyFileSync(pathOf(4), pathOf(7))],
   ['replaced by the one after it', 'was renamed', () => renameSync(pathOf(10), pathOf(7))],
   [
     'of another marketplace with the same key',
     'was renamed',
-    async () => renameSync(await store(4, 7, { marketplace: 'ba9876543210' }), pathOf(7)),
+    async () => renameSync(await repository(4, 7, { marketplace: 'ba9876543210' }), pathOf(7)),
   ],
   [
     'a backup',
@@ -167,7 +167,7 @@ const damages: readonly (readonly [what: string, says: string, cause: () => unkn
     () => {
       const changeAt = (part: string, position: number) =>
         position === 6 ? undefined : `${part} ${position}`
-      return store(4, 7, { changeAt })
+      return repository(4, 7, { changeAt })
     },
   ],
 ]
@@ -194,7 +194,7 @@ it('names the first piece if that is missing', async () => {
 })
 
 it('finds a gap where a piece has a part that the backup lacks', async () => {
-  await store(10, 11, { from: { ...at(10), products2: 0 } })
+  await repository(10, 11, { from: { ...at(10), products2: 0 } })
   await expect(followed()).rejects.toThrow(`The changes just before ${nameOf(11)} are missing`)
 })
 
@@ -208,7 +208,7 @@ it('does not call it damage if the store fails', async () => {
 })
 
 it('asks for eight pieces at a time, and can be stopped while the store hangs', async () => {
-  const later = await Promise.all(upTo(20, 11).map((serial) => store(serial - 1, serial)))
+  const later = await Promise.all(upTo(20, 11).map((serial) => repository(serial - 1, serial)))
   const stop = new AbortController()
   const asked: string[] = []
   async function* read(name: string) {

@@ -7,8 +7,8 @@ import type { Positions } from '../../../../common/positions.ts'
 import { shownTime } from '../../../../roles/cli/output.ts'
 import type { Manifest } from '../../sealed/archive.ts'
 import { DamagedBackup, WrongKey } from '../../sealed/encrypted-tar.ts'
-import { backupsAmong, pieceName } from '../../store/names.ts'
-import type { BackupStore } from '../../store/store.ts'
+import { backupsAmong, pieceName } from '../../repository/names.ts'
+import type { BackupRepository } from '../../repository/repository.ts'
 import { changesIn } from '../piece.ts'
 import type { FetchedPiece } from './fetch.ts'
 import type { Spool } from './spool.ts'
@@ -41,7 +41,7 @@ type Job = {
   readonly backup: Pick<Manifest, 'marketplace' | 'serial' | 'takenAt'>
   /** The backup's. */
   readonly positions: Positions
-  readonly store: BackupStore
+  readonly repository: BackupRepository
   readonly untilMs: number
   readonly spool: Spool
 }
@@ -105,8 +105,11 @@ function requireNoGap({ name, manifest }: FetchedPiece, reached: Reached): void 
 }
 
 /** The name of the backup with which the stream of this piece has begun. */
-async function firstBackupOf({ name, manifest }: FetchedPiece, { store }: Job): Promise<string> {
-  const first = backupsAmong(await store.list()).find(
+async function firstBackupOf(
+  { name, manifest }: FetchedPiece,
+  { repository }: Job,
+): Promise<string> {
+  const first = backupsAmong(await repository.list()).find(
     ({ marketplace, serial }) => marketplace === manifest.marketplace && serial === manifest.stream,
   )
   if (first !== undefined) return first.name

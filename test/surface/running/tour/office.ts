@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { seal } from '../../../../operations/backup/sealed/archive.ts'
 import { createKeyFile } from '../../../../operations/backup/sealed/keys.ts'
-import { backupName } from '../../../../operations/backup/store/names.ts'
+import { backupName } from '../../../../operations/backup/repository/names.ts'
 import { openMailbox } from '../../../../integrations/mail/testing/mail-server.ts'
 import { picture, reason, type Scene } from './scene.ts'
 
