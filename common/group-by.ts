@@ -1,12 +1,9 @@
-/** Like `Map.groupBy`, which older browsers lack. Entries without a key are left out. */
-export function groupBy<Entry, Key>(
+/** Like `Map.groupBy`, but leaves out the entries whose key is undefined. */
+export function groupByKnown<Entry, Key>(
   entries: Iterable<Entry>,
   keyOf: (entry: Entry) => Key | undefined,
 ): Map<Key, [Entry, ...Entry[]]> {
-  const groups = new Map<Key, [Entry, ...Entry[]]>()
-  for (const entry of entries) {
-    const key = keyOf(entry)
-    if (key !== undefined && groups.get(key)?.push(entry) === undefined) groups.set(key, [entry])
-  }
-  return groups
+  const groups = Map.groupBy(entries, keyOf)
+  groups.delete(undefined)
+  return groups as Map<Key, [Entry, ...Entry[]]>
 }

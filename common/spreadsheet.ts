@@ -2,7 +2,7 @@
  * Knows what a spreadsheet does to a code, such as an SKU or a tracking number, when it takes the
  * code for a number, a date or a formula. All readers of files use it to find the code that was meant.
  */
-import { groupBy } from './group-by.ts'
+import { groupByKnown } from './group-by.ts'
 
 /** A spreadsheet keeps so many digits of a number. Excel cuts the rest off, and others round. */
 const DIGITS_KEPT = 15
@@ -36,7 +36,7 @@ export function originalsFinder(codes: Iterable<string>): (seen: string) => stri
   const indexes = new Map<KeyOf, Map<string, string[]>>()
   return (seen) => {
     const found = cluesIn(seen).flatMap(({ keyOf, key }) => {
-      const index = indexes.get(keyOf) ?? groupBy(all, keyOf)
+      const index = indexes.get(keyOf) ?? groupByKnown(all, keyOf)
       indexes.set(keyOf, index)
       return index.get(key) ?? []
     })

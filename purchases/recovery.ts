@@ -6,7 +6,6 @@
 import { randomUUID } from 'node:crypto'
 import type { RequestDeadline } from '../common/deadline.ts'
 import { AppError, isRetryable } from '../common/errors.ts'
-import { groupBy } from '../common/group-by.ts'
 import { shuffled } from '../common/random.ts'
 import { drive, isClaimLost } from './drive.ts'
 import { type Looking, lookLast } from './hosted/updates.ts'
@@ -184,7 +183,7 @@ function workWith(options: RecoveryOptions) {
 
 /** Resolves with how many of them were attended to without an error. */
 async function workOff(all: readonly Work[], options: RecoveryOptions) {
-  const sequences = [...groupBy(all, (work) => work.orderId ?? work).values()]
+  const sequences = [...Map.groupBy(all, (work) => work.orderId ?? work).values()]
   // Shuffled, so that servers that list at the same time do not compete for the same ones.
   const waiting = shuffled(sequences, options.ports.random)
   let done = 0

@@ -2,7 +2,6 @@
  * Recognises a country in what people type: a code, or its name in English, in its own language or
  * in a widespread one. The names come from the runtime, so no replica may decide by them.
  */
-import { groupBy } from '../group-by.ts'
 import { countryCodes } from './countries.ts'
 
 /** ISO 3166-1 alpha-3, in the order of `countryCodes`. */
@@ -77,8 +76,10 @@ function inEnglish(): Entry[] {
 function inOtherLanguages(): Entry[] {
   const languageOf = (region: string): string =>
     new Intl.Locale('und', { region }).maximize().language
-  const own = [...groupBy(countryCodes, languageOf)].flatMap(([its, codes]) => namesIn(its, codes))
-  const byKey = groupBy([...own, ...widespread.flatMap((one) => namesIn(one))], ([key]) => key)
+  const own = [...Map.groupBy(countryCodes, languageOf)].flatMap(([its, codes]) =>
+    namesIn(its, codes),
+  )
+  const byKey = Map.groupBy([...own, ...widespread.flatMap((one) => namesIn(one))], ([key]) => key)
   return [...byKey.values()].flatMap(([first, ...others]) =>
     others.every(([, code]) => code === first[1]) ? [first] : [],
   )

@@ -1,7 +1,6 @@
 /** What the sender of mails needs of this group: the mails, their addresses, and the outbox. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import type { MailCause, MailKind } from '../../common/office/mail.ts'
 import { LOCKED_PASSWORD } from '../../common/office/standing.ts'
 import {
@@ -128,7 +127,7 @@ async function findContacts(
   const unconfirmed = found.filter(({ role, address }) => role === 'buyer' && address === null)
   const signUpKeys = unconfirmed.map(({ account_id }) => ({ buyer_id: account_id }))
   const signUpRows = await findRows(source, signUps, signUpKeys)
-  const formerOf = groupBy(
+  const formerOf = Map.groupBy(
     formerRows.filter((row) => row !== undefined),
     ({ role, account_id }) => `${role} ${account_id}`,
   )

@@ -6,7 +6,6 @@
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, succeed } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import { itemId as idOf, parseItemId } from '../../common/ids.ts'
 import { modes } from '../../common/ledger/modes.ts'
 import { sumOf } from '../../common/ledger/shares.ts'
@@ -205,7 +204,7 @@ async function deliveryOf(
 }
 
 function parcelsOf(goods: readonly Goods[], delivery: ReservedDelivery | null): TradeParcel[] {
-  return [...groupBy(goods, ({ item }) => item.seller_id)].map(([sellerId, own]) => ({
+  return [...Map.groupBy(goods, ({ item }) => item.seller_id)].map(([sellerId, own]) => ({
     sellerId,
     itemIds: own.map(({ item }) => idOf(item.category, item.serial)),
     postage: delivery?.sellers.find((one) => one.sellerId === sellerId)?.postage ?? 0,

@@ -1,7 +1,6 @@
 /** The queries about runs and their payouts. Each fails if any products group does. */
 import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
-import { groupBy } from '../../common/group-by.ts'
 import { payoutStates } from '../../common/ledger/payouts.ts'
 import { cutPage, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { onlyOperator } from '../../replication/replica/declarations.ts'
@@ -165,7 +164,7 @@ async function mergeRuns(
     const fields = { ...request, runIds }
     const lists = await Promise.all(groups.map((one) => one.listRuns(fields, { deadline })))
     return [
-      ...groupBy(
+      ...Map.groupBy(
         lists.flatMap((list) => list.runs),
         ({ id }) => id,
       ).values(),
@@ -182,7 +181,7 @@ async function mergeRuns(
 
 function wholeRun(parts: readonly PayoutRun__Output[]): PayoutRun__Output {
   const counts = [
-    ...groupBy(
+    ...Map.groupBy(
       parts.flatMap((part) => part.counts),
       ({ state }) => state,
     ).values(),
@@ -199,7 +198,7 @@ function wholeRun(parts: readonly PayoutRun__Output[]): PayoutRun__Output {
     isComplete: parts.length >= first.groups && parts.every(({ isComplete }) => isComplete),
     isBeforeRestore: parts.some(({ isBeforeRestore }) => isBeforeRestore),
     counts: counts.map((ofState) => ofState.reduce(added)),
-    fetches: [...groupBy(fetches, ({ serial }) => serial).values()].map(
+    fetches: [...Map.groupBy(fetches, ({ serial }) => serial).values()].map(
       // Only one group stores the stage.
       (same) => same.find(({ stage }) => stage !== undefined) ?? same[0],
     ),

@@ -1,6 +1,5 @@
 /** Checks the delivery of a purchase against what its buyer has seen in the cart. */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import { unitsIn } from '../../common/money.ts'
 import { ceilingFor, postageIn, senderOf, takesPayment } from '../../common/orders/shipping.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
@@ -95,7 +94,7 @@ export async function reserveNoDelivery(
   if (!checksNoDelivery || !(await isGroupAt('0.6.0', rows))) return succeed(null)
   // Only a partner knows the terms for its items.
   const own = all.filter(({ item }) => item.origin === null)
-  for (const [seller_id, goods] of groupBy(own, ({ item }) => item.seller_id)) {
+  for (const [seller_id, goods] of Map.groupBy(own, ({ item }) => item.seller_id)) {
     const terms = await rows.get(shipping, { seller_id })
     if (terms === undefined) continue
     const zones = [...terms.zones, ...(terms.local_zones ?? [])]

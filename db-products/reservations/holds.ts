@@ -8,7 +8,6 @@
  */
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import type { Mode } from '../../common/ledger/modes.ts'
 import { monthOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
@@ -143,7 +142,7 @@ export async function confirm(
 
 /** A business pays the invoice for an order at a portal. That money does not pass through Agora. */
 async function showOnAccount(sold: readonly SaleRow[], tables: TableSession): Promise<void> {
-  for (const [seller_id, lines] of groupBy(sold, (sale) => sale.seller_id)) {
+  for (const [seller_id, lines] of Map.groupBy(sold, (sale) => sale.seller_id)) {
     const reference = lines[0]?.purchase_id ?? ''
     await showInLedger({ seller_id, kind: 'on_account', reference, lines, sign: 1 }, tables)
   }

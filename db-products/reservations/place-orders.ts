@@ -1,5 +1,5 @@
 /** Makes the orders of a purchase, in the command that confirms it. */
-import { groupBy } from '../../common/group-by.ts'
+import { groupByKnown } from '../../common/group-by.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import type { Mode } from '../../common/ledger/modes.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
@@ -42,7 +42,7 @@ export async function placeOrders(
   // Before 0.6.0, an order does not record whether its money is real.
   const mode = told && (await isGroupAt('0.6.0', tables)) ? told : null
   await noteMode({ mode, placed_at_ms: groupTimeMs }, tables)
-  for (const [seller_id, sales] of groupBy(sold, (sale) => sale.seller_id)) {
+  for (const [seller_id, sales] of Map.groupBy(sold, (sale) => sale.seller_id)) {
     const lines: OrderLine[] = []
     for (const sale of sales) {
       const { sku, details } = await itemAt(sale.serial, tables)
@@ -70,11 +70,11 @@ export async function placeOrders(
     await mailNewOrder(await putOrder(placed, tables), tables)
     await placeParts({ sold: sales, heldAtMs, orderId: order.id }, tables, groupTimeMs)
   }
-  for (const [partner, lines] of groupBy(reservation.lines, ({ origin }) => origin?.partner)) {
+  for (const [partner, lines] of groupByKnown(reservation.lines, ({ origin }) => origin?.partner)) {
     const { parcels } = await tradeAt(buyingKey(partner, reservation.purchase_id), tables)
     const placeOf = ({ origin }: ReservationLine): number =>
       parcels?.findIndex(({ itemIds }) => itemIds.includes(origin?.itemId ?? '')) ?? -1
-    for (const [place, own] of groupBy(lines, placeOf)) {
+    for (const [place, own] of Map.groupBy(lines, placeOf)) {
       const order = await newOrder({ ...reservation, mode }, tables, groupTimeMs)
       await putOrder(
         await asCopy(order, { partner, parcel: parcels?.[place], lines: own }, tables),

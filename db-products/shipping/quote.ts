@@ -2,7 +2,6 @@
  * Works out how each seller would deliver some units, and at what postage. The cart shows this, and
  * the reservation checks it against what the buyer has seen.
  */
-import { groupBy } from '../../common/group-by.ts'
 import { unitsIn } from '../../common/money.ts'
 import { UNKNOWN_COUNTRY } from '../../common/orders/countries.ts'
 import {
@@ -54,7 +53,7 @@ export async function quote(all: readonly Goods[], to: Destination, rows: Rows):
   }
   const own = all.filter(({ item }) => item.origin === null)
   const quotes: Quote[] = []
-  for (const [sellerId, goods] of groupBy(own, ({ item }) => item.seller_id)) {
+  for (const [sellerId, goods] of Map.groupBy(own, ({ item }) => item.seller_id)) {
     const terms = await rows.get(shipping, { seller_id: sellerId })
     const store = chosen.find(({ seller_id }) => seller_id === sellerId)
     const found = store ? await collected(goods, { store, terms }, rows) : shipped(goods, to, terms)

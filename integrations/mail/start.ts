@@ -3,7 +3,6 @@
  * claim reads the due mails of all groups, looks up their addresses, sends them and removes them.
  */
 import { type Deadline, unlessUpgrading } from '../../common/deadline.ts'
-import { groupBy } from '../../common/group-by.ts'
 import { productGroupName } from '../../common/product-groups.ts'
 import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
 import type { ShopConfig } from '../../roles/config.ts'
@@ -125,7 +124,7 @@ const accountOf = ({ role, accountId: id }: Mail) =>
   ({ role: role === 'seller' ? 'SELLER' : 'BUYER', id }) as const
 
 async function contactsFor(mails: readonly Mail[], customers: Customers): Promise<Contact[]> {
-  const byAccount = groupBy(mails, ({ role, accountId }) => `${role} ${accountId}`)
+  const byAccount = Map.groupBy(mails, ({ role, accountId }) => `${role} ${accountId}`)
   const accounts = [...byAccount.values()].map(([mail]) => accountOf(mail))
   const { contacts } = await customers.getContacts({ context: {}, accounts }, withDeadline())
   return contacts.flatMap(({ account, ...addresses }) => {

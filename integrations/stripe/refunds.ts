@@ -5,7 +5,7 @@
  */
 import type Stripe from 'stripe'
 import type { AppError } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
+import { groupByKnown } from '../../common/group-by.ts'
 import type { RefundResult } from '../../payment-soap/client.ts'
 import { type Api, everyOf, isRefusal, StripeFailure, unavailable } from './api.ts'
 import { digest, keys, note, referenceOf, VOID_REFERENCE } from './metadata.ts'
@@ -48,7 +48,7 @@ export async function allRefundsOf(
 
 /** What Agora counts as given back, by reference. One that has failed is still owed. */
 export function ownAmounts(refunds: readonly Stripe.Refund[]): Map<string, number> {
-  const byReference = [...groupBy(refunds.toReversed(), referenceOf)]
+  const byReference = [...groupByKnown(refunds.toReversed(), referenceOf)]
   return new Map(byReference.map(([reference, [first]]) => [reference, first.amount]))
 }
 

@@ -7,7 +7,6 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Command } from 'commander'
 import { parse } from 'csv-parse/sync'
 import { messageOf } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import { seededRandom, shuffled } from '../../common/random.ts'
 import { type Phrase, phraseOf } from '../../db-products/search/index/phrase.ts'
 import { serialOf } from '../../db-products/search/ranking.ts'
@@ -70,7 +69,7 @@ export async function measureRelevance(
   labelsMin: number,
   signal: AbortSignal,
 ): Promise<Report> {
-  const queries = [...groupBy(labels, ({ query }) => query)].filter(
+  const queries = [...Map.groupBy(labels, ({ query }) => query)].filter(
     ([, own]) => own.length >= labelsMin && own.some(({ gain }) => gain > 0),
   )
   if (queries.length === 0)

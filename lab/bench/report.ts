@@ -1,6 +1,5 @@
 /** Formats measured figures as Markdown, for docs/internals/performance.md. */
 import { cpus, totalmem } from 'node:os'
-import { groupBy } from '../../common/group-by.ts'
 import type { Measured } from './marketplace/crowd.ts'
 import { type ProcessorUse, totalMs } from './processor-time.ts'
 
@@ -21,7 +20,7 @@ export const machineLine = (): string => `Machine: ${describeMachine()}.`
  * overview, and the middle run of each series by operation and by kind of process.
  */
 export function formatRuns(runs: readonly Run[]): string {
-  const series = [...groupBy(runs, titleOf).values()]
+  const series = [...Map.groupBy(runs, titleOf).values()]
   const middle = series.flatMap(
     (one) => one.toSorted((a, b) => speedOf(a) - speedOf(b))[(one.length - 1) >> 1] ?? [],
   )

@@ -1,5 +1,4 @@
 /** Compares the copies that the replicas of a group have of one record. */
-import { groupBy } from '../../common/group-by.ts'
 import { type Difference, type Differences, identityOf } from './difference.ts'
 import type { Copies } from './group.ts'
 
@@ -7,7 +6,7 @@ export type Version<Found> = { readonly record: Found; readonly replicas: readon
 
 /** Usually there is one. That of most replicas comes first. */
 export function versionsIn<Found>(copies: Copies): [Version<Found>, ...Version<Found>[]] {
-  const versions = [...groupBy(copies, ([, json]) => json)].map(([json, same]) => ({
+  const versions = [...Map.groupBy(copies, ([, json]) => json)].map(([json, same]) => ({
     record: JSON.parse(json) as Found,
     replicas: same.map(([name]) => name),
   }))
@@ -30,7 +29,7 @@ function* unequalValues(
   const reported = new Set<string>()
   for (const path of paths) {
     const found = values.map(({ replica, leaves }) => [replica, leaves.get(path) ?? null] as const)
-    const parties = [...groupBy(found, ([, value]) => value)]
+    const parties = [...Map.groupBy(found, ([, value]) => value)]
     if (parties.length === 1) continue
     // A row that some replicas lack is one difference, not one for each column.
     const row = found.some(([, value]) => value === null) ? path.split('.')[0] : path

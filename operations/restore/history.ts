@@ -2,7 +2,6 @@
  * What a repository has of each marketplace: its backups in their true order, and its last changes.
  */
 import { AppError } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import { readPieceManifest } from '../backup/changes/piece.ts'
 import { type Manifest, readManifest, type SealedSource } from '../backup/sealed/archive.ts'
 import { DamagedBackup, WrongKey } from '../backup/sealed/encrypted-tar.ts'
@@ -86,7 +85,7 @@ export async function readHistories(
   }
   const open: OpenHistory[] = []
   const closed: History[] = []
-  for (const [marketplace, all] of groupBy(examined, (one) => one.marketplace)) {
+  for (const [marketplace, all] of Map.groupBy(examined, (one) => one.marketplace)) {
     const top = all.filter(({ serial, found }) => serial > 0 && found).sort(bySerial)[0]
     const endOfTop = top?.found && (await endAfter(top.found, repository, key))
     const backups = inTrueOrder(all, endOfTop)

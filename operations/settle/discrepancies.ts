@@ -1,5 +1,4 @@
 /** Picks from the differences of an audit the purchases that may be settled. */
-import { groupBy } from '../../common/group-by.ts'
 import { parsePurchaseId } from '../../common/ids.ts'
 import type { AuditReport } from '../audit/audit.ts'
 import type { PurchaseBooks } from '../audit/checks/books.ts'
@@ -16,7 +15,7 @@ const isDiscrepancy = ({ kind }: Difference): boolean => !kind.endsWith('-stuck'
 export function discrepanciesIn({
   differences,
 }: AuditReport): Map<string, AuditReport['differences']> {
-  const all = [...groupBy(differences, ({ subject }) => subject)]
+  const all = [...Map.groupBy(differences, ({ subject }) => subject)]
   return new Map(all.filter(([, own]) => own.some(isDiscrepancy)))
 }
 

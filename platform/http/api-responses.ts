@@ -4,7 +4,6 @@
 import type { OpenAPIRegistry, ResponseConfig } from '@asteasolutions/zod-to-openapi'
 import { z } from 'zod'
 import { type ErrorCode, errorTable } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import type { ApiReply, SessionNeed } from './operation.ts'
 
 type ResponseParts = {
@@ -173,7 +172,7 @@ function problems(
   shared: readonly SharedHeader[],
 ): Record<string, ResponseConfig> {
   const codes = new Set<ErrorCode>([...common, ...sessionProblems(session), ...own])
-  const byStatus = groupBy(codes, (code) => errorTable[code].http)
+  const byStatus = Map.groupBy(codes, (code) => errorTable[code].http)
   return Object.fromEntries(
     [...byStatus].map(([status, codes]) => [
       String(status),

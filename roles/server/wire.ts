@@ -2,7 +2,6 @@
 import type { Request } from 'express'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import { detailsIn } from '../../common/item-details.ts'
 import type { Money } from '../../common/money.ts'
 import type { RefundKind } from '../../common/orders/refunds.ts'
@@ -154,7 +153,7 @@ const isReversal = ({ kind }: Refund): boolean => kind === 'reversal'
 function refundBodies(refunds: readonly Refund[]): RefundBody[] {
   const requestOf = ({ id }: RefundBody): string =>
     /^(r[\w-]{22})-\d+(?:-[pam]\d+)*$/.exec(id)?.[1] ?? id
-  return [...groupBy(refunds.map(refundBody), requestOf)].flatMap(([id, parts]) => {
+  return [...Map.groupBy(refunds.map(refundBody), requestOf)].flatMap(([id, parts]) => {
     const hasOneOutcome = new Set(parts.map(({ state }) => state === 'failed')).size === 1
     return parts.length > 1 && hasOneOutcome ? together(id, parts) : parts
   })

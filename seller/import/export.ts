@@ -1,5 +1,4 @@
 /** Writes all items of a seller as a file that imports again without a change. */
-import { groupBy } from '../../common/group-by.ts'
 import { detailsIn } from '../../common/item-details.ts'
 import type { CatalogueItem as OwnItem } from '../api.ts'
 import { type ExportedItem, exportHeader, exportRows } from './export-file.ts'
@@ -15,7 +14,7 @@ export function* exportParts(
   options: Market & { readonly server: string },
 ): Generator<string> {
   yield exportHeader()
-  const byListing = [...groupBy(own, (item) => item.handle ?? item).values()].flat()
+  const byListing = [...Map.groupBy(own, (item) => item.handle ?? item).values()].flat()
   for (let first = 0; first < byListing.length; first += ITEMS_PER_PART) {
     const items = byListing.slice(first, first + ITEMS_PER_PART)
     yield exportRows(

@@ -1,5 +1,4 @@
 /** Words the outcome of an import for a shopkeeper. What is alike is grouped and cut short. */
-import { groupBy } from '../../common/group-by.ts'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { counted, plural } from '../../common/plural.ts'
 import { categoryText } from './plan/compare.ts'
@@ -107,26 +106,25 @@ function entryOf(one: Counted): string {
 
 /** What the seller must look at: the doubts first, each with what it does to the items. */
 export function decisionsOf({ doubts, questions, notes }: Outcome): Decision[] {
-  const ofDoubts = [...groupBy(doubts, ({ field, message }) => `${field} ${message}`).values()].map(
-    (alike): Decision => {
-      const [{ field, message, confirms }] = alike
-      const effects = [...groupBy(alike, ({ effect }) => effect)].map(([effect, { length }]) =>
-        effectText(effect, field, length),
-      )
-      const text = `${effects.join(', and ')}: ${message}`
-      const question = questions.find((one) => one.message === message)
-      return {
-        ...cut(
-          text,
-          alike,
-          ({ name, line, values }) =>
-            `${excerpt(name)} (line ${line})${values ? `: ${values}` : ''}`,
-        ),
-        question,
-        confirms,
-      }
-    },
-  )
+  const ofDoubts = [
+    ...Map.groupBy(doubts, ({ field, message }) => `${field} ${message}`).values(),
+  ].map((alike): Decision => {
+    const [{ field, message, confirms }] = alike
+    const effects = [...Map.groupBy(alike, ({ effect }) => effect)].map(([effect, { length }]) =>
+      effectText(effect, field, length),
+    )
+    const text = `${effects.join(', and ')}: ${message}`
+    const question = questions.find((one) => one.message === message)
+    return {
+      ...cut(
+        text,
+        alike,
+        ({ name, line, values }) => `${excerpt(name)} (line ${line})${values ? `: ${values}` : ''}`,
+      ),
+      question,
+      confirms,
+    }
+  })
   // Rows that wait for an option may be left out, and then no item is in doubt.
   const ofOptions = questions
     .filter(
@@ -157,7 +155,7 @@ export const countDiffering = ({ differences }: Outcome): number =>
 
 /** One finding for each field. */
 export const differencesOf = ({ differences }: Outcome): Finding[] =>
-  [...groupBy(differences, ({ field }) => field).values()].map(ofField)
+  [...Map.groupBy(differences, ({ field }) => field).values()].map(ofField)
 
 const titles: Record<Exclude<Remark['kind'], 'decide'>, string> = {
   file: 'How the file is read',
@@ -170,7 +168,7 @@ const titles: Record<Exclude<Remark['kind'], 'decide'>, string> = {
 
 /** What needs no decision. */
 export function detailsOf(outcome: Outcome): Section[] {
-  const byKind = groupBy(outcome.notes, ({ kind }) => kind)
+  const byKind = Map.groupBy(outcome.notes, ({ kind }) => kind)
   const ofNotes = Object.entries(titles).map(([kind, title]) => {
     const notes = byKind.get(kind as Remark['kind']) ?? []
     if (kind === 'ignored column') return { title, findings: allValues(notes) }
@@ -193,10 +191,10 @@ function allValues(notes: readonly Pick<Remark, 'value'>[]): Finding[] {
 }
 
 const causesOf = (notes: readonly Remark[]): Finding[] =>
-  [...groupBy(notes, ({ message }) => message).values()].map(ofCause)
+  [...Map.groupBy(notes, ({ message }) => message).values()].map(ofCause)
 
 function ofCause(notes: readonly [Remark, ...Remark[]]): Finding {
-  const byValue = groupBy(notes, ({ value = '' }) => value)
+  const byValue = Map.groupBy(notes, ({ value = '' }) => value)
   const bare = byValue.get('') ?? []
   byValue.delete('')
   const withLines = (text: string, all: readonly Remark[]): string => {
@@ -249,7 +247,7 @@ function linesText(given: readonly number[]): string {
 /** In the order of their lines. Of those that are alike, the last one shown stands for the rest. */
 export function problemsToShow(problems: readonly Problem[]): Problem[] {
   const sorted = problems.toSorted((a, b) => a.line - b.line)
-  const causes = groupBy(sorted, ({ message }) => message.replace(/".*"|, not .*|\d+/g, ''))
+  const causes = Map.groupBy(sorted, ({ message }) => message.replace(/".*"|, not .*|\d+/g, ''))
   const shown = [...causes.values()].flatMap((alike) =>
     alike.slice(0, ENTRIES_MAX).map(({ line, message }, at) => {
       const rest = at === ENTRIES_MAX - 1 ? alike.slice(ENTRIES_MAX).map((one) => one.line) : []

@@ -1,6 +1,5 @@
 /** Finds the codes in a file that a spreadsheet may have made of another item's code. */
 import { AppError } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import { originalsFinder } from '../../common/spreadsheet.ts'
 import { type Coded, currentOf, itemsWithCode } from './codes.ts'
 
@@ -14,7 +13,7 @@ export function codeCheck(cells: readonly string[], items: readonly Coded[]): Co
       code ? { code: code.trim(), item } : [],
     ),
   )
-  const owners = groupBy(codes, ({ code }) => code)
+  const owners = Map.groupBy(codes, ({ code }) => code)
   const originalsOf = originalsFinder(owners.keys())
   const hasKeptZeros = cells.some((cell) => /^0\d+$/.test(cell))
   return (cell, readAs) => {

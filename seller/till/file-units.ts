@@ -1,6 +1,5 @@
 /** Reads the items and units of a row in a file of orders. There, a name also stands for an item. */
 import { AppError, type ErrorCode } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
 import { parseItemId } from '../../common/ids.ts'
 import type { Units } from '../../common/stores.ts'
 import { foldCase } from '../../common/unicode.ts'
@@ -101,7 +100,7 @@ const nameKey = (name: string): string =>
 
 /** By the whole name, in any case. */
 function itemsWithName(name: string, items: readonly Coded[]): Coded[] {
-  const index = nameIndexes.get(items) ?? groupBy(items, (item) => nameKey(item.name))
+  const index = nameIndexes.get(items) ?? Map.groupBy(items, (item) => nameKey(item.name))
   nameIndexes.set(items, index)
   return currentOf(index.get(nameKey(name)) ?? [])
 }

@@ -1,5 +1,4 @@
 /** Fills the cart of a guest of POST /checkout: the items of these names, and their delivery. */
-import { groupBy } from '../../../common/group-by.ts'
 import { UNKNOWN_COUNTRY } from '../../../common/orders/countries.ts'
 import { senderOf } from '../../../common/orders/shipping.ts'
 import { foldCase } from '../../../common/unicode.ts'
@@ -59,7 +58,7 @@ async function findOffers(line: BookOrder['items'][number], call: Call): Promise
   const fitting = items
     .filter((one) => foldCase(one.name) === foldCase(name) && one.quantity >= quantity)
     .sort((a, b) => moneyOf(a.price).amount - moneyOf(b.price).amount)
-  const bySender = groupBy(fitting, ({ sellerId, soldBy }) => senderOf(sellerId, soldBy))
+  const bySender = Map.groupBy(fitting, ({ sellerId, soldBy }) => senderOf(sellerId, soldBy))
   const [first, ...others] = [...bySender.values()].map(([cheapest]) => cheapest)
   if (first !== undefined) return { ...line, offers: [first, ...others] }
   throw new Rejection(

@@ -4,7 +4,6 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { Deadline } from '../../../common/deadline.ts'
-import { groupBy } from '../../../common/group-by.ts'
 import type { Recipient } from '../../../common/orders/address.ts'
 import { type Obstacle, senderOf } from '../../../common/orders/shipping.ts'
 import type { CartReply__Output, SeenPostage__Output } from '../../../db-customers/api.ts'
@@ -86,7 +85,7 @@ function parcelsOf(
     const item = items.get(itemId)
     return item ? { item, quantity } : []
   })
-  const bySender = groupBy(found, ({ item }) => senderOf(item.sellerId, item.soldBy))
+  const bySender = Map.groupBy(found, ({ item }) => senderOf(item.sellerId, item.soldBy))
   return Promise.all(
     [...bySender].map(async ([sender, own]) => {
       const [{ item }] = own
@@ -173,7 +172,7 @@ async function bySellersOfPartner(
   const quote = lines.length > 0 ? await quoteAt?.(partner, { country, lines }) : undefined
   const toldOf = (itemId: string) =>
     quote?.find(({ itemIds }) => itemIds.includes(idsAtPartner.get(itemId) ?? ''))
-  const bySender = groupBy(whole.lines, ({ itemId }) => {
+  const bySender = Map.groupBy(whole.lines, ({ itemId }) => {
     const found = toldOf(itemId)
     if (found) return senderOf(found.sellerId, partner)
     return (

@@ -2,7 +2,6 @@
 import { assert } from '../../../common/assert.ts'
 import { unlessOutage } from '../../../common/deadline.ts'
 import { isOutage } from '../../../common/errors.ts'
-import { groupBy } from '../../../common/group-by.ts'
 import { isAtPickup } from '../../../common/ledger/modes.ts'
 import { pickupCode } from '../../../common/orders/orders.ts'
 import { sumOfPostage } from '../../../common/orders/shipping.ts'
@@ -130,7 +129,7 @@ function parcelsOf(
   orders: readonly Order__Output[],
   occasion: Occasion,
 ): Promise<Block[]> {
-  const bySeller = groupBy(purchase.lines, ({ sellerId, soldBy }) => soldBy || String(sellerId))
+  const bySeller = Map.groupBy(purchase.lines, ({ sellerId, soldBy }) => soldBy || String(sellerId))
   const blocks = [...bySeller].map(async ([seller, lines]): Promise<Block> => {
     const name = await occasion.sellerName(lines[0], occasion.deadline)
     const paid = purchase.postage.filter(({ sender }) => sender.split('/')[0] === seller)

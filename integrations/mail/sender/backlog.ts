@@ -1,5 +1,4 @@
 /** The mails of one group that the sender has listed, until the group knows what became of them. */
-import { groupBy } from '../../../common/group-by.ts'
 import { isAboutOrder } from '../../../common/office/mail.ts'
 import type {
   Addressed,
@@ -42,7 +41,7 @@ export class Backlog {
       .filter(({ id }) => !this.#dispositions.has(id))
       .slice(0, BATCH - this.size)
     const contacts = unknown.length === 0 ? [] : await this.#ports.contacts(unknown)
-    const byAccount = groupBy(contacts, ({ role, id }) => `${role} ${id}`)
+    const byAccount = Map.groupBy(contacts, ({ role, id }) => `${role} ${id}`)
     const fresh = unknown.flatMap((mail) => {
       const [contact] = byAccount.get(`${mail.role} ${mail.accountId}`) ?? []
       const to = contact && addressFor(mail, contact)

@@ -2,7 +2,6 @@
  * The mails that wait for their attempt, and those that have it. An address gets one mail at a
  * time, so it occupies only one connection. The backlogs bound how many wait.
  */
-import { groupBy } from '../../../common/group-by.ts'
 import type { Backlog } from './backlog.ts'
 import { type Deliverer, deferred, type Permit } from './deliverer.ts'
 import type { Addressed, Disposition } from './ports.ts'
@@ -65,7 +64,7 @@ export class SendQueue {
   /** Sends back most mails of busy addresses, so that the group can list those behind them. */
   makeRoom(backlog: Backlog): void {
     const own = [...this.#waiting].filter((one) => one.backlog === backlog)
-    for (const mails of groupBy(own, ({ addressed }) => addressed.to).values()) {
+    for (const mails of Map.groupBy(own, ({ addressed }) => addressed.to).values()) {
       for (const one of mails.slice(WAITING_PER_ADDRESS_MAX)) {
         this.#leave(one, deferred('Many mails to this address come first'))
       }

@@ -1,7 +1,6 @@
 /** Adds orders and photos to a marketplace with generated items, through REST. */
 import { randomBytes } from 'node:crypto'
 import { createBuyerClient } from '../../../buyer/api.ts'
-import { groupBy } from '../../../common/group-by.ts'
 import { itemId } from '../../../common/ids.ts'
 import { drawWord } from '../../../operations/demo/generated.ts'
 import { demoPassword } from '../../../operations/demo/items.ts'
@@ -25,7 +24,7 @@ export async function placeOrders(
   signal: AbortSignal,
 ): Promise<void> {
   const items = await findItems(target, 'quantity > 0 ORDER BY md5(sku) LIMIT $1', orders)
-  const baskets = groupBy(items.entries(), ([place]) => Math.floor(place / ordersPerBuyer))
+  const baskets = Map.groupBy(items.entries(), ([place]) => Math.floor(place / ordersPerBuyer))
   await withSellers(target, items, signal, (sellerOf) =>
     inParallel([...baskets], async ([number, basket]) => {
       const { buyers: servers, ca } = target

@@ -1,7 +1,6 @@
 /** The rules of orders that only the clients can check. Each function returns its violations. */
 import { isDeepStrictEqual } from 'node:util'
 import type { CartBody, PurchaseBody } from '../../../buyer/api.ts'
-import { groupBy } from '../../../common/group-by.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { PurchaseAttempt } from '../clients/market.ts'
 import type { Race } from '../clients/orders.ts'
@@ -14,7 +13,7 @@ export function fairPostage(
   attempts: readonly PurchaseAttempt[],
   orders: readonly OrderBody[],
 ): string[] {
-  const ordersOf = groupBy(orders, ({ purchaseId }) => purchaseId)
+  const ordersOf = Map.groupBy(orders, ({ purchaseId }) => purchaseId)
   return attempts.flatMap(({ cart, called: { outcome } }) => {
     if (!outcome.ok) return []
     const { id, total } = outcome.value
@@ -52,7 +51,7 @@ export function oneWinsEachRace(races: readonly Race[], orders: readonly OrderBo
 /** What an answer has shown stays, and nothing has a tracking number that no answer has shown. */
 export function answersStay(answers: readonly OrderBody[], orders: readonly OrderBody[]): string[] {
   const wrong = new Set<string>()
-  const answersOf = groupBy(answers, ({ id }) => id)
+  const answersOf = Map.groupBy(answers, ({ id }) => id)
   const byId = new Map(orders.map((order) => [order.id, order]))
   for (const answer of answers) {
     const now = byId.get(answer.id)
@@ -101,7 +100,7 @@ export function moneyAddsUp(
   orders: readonly OrderBody[],
 ): string[] {
   const wrong: string[] = []
-  const ordersOf = groupBy(orders, ({ purchaseId }) => purchaseId)
+  const ordersOf = Map.groupBy(orders, ({ purchaseId }) => purchaseId)
   for (const { id, total, refunds } of purchases.filter(isCompleted)) {
     let [bought, owed] = [0, 0]
     for (const order of ordersOf.get(id) ?? []) {

@@ -1,5 +1,4 @@
 /** The sellers' money against their orders and the bank. Each function returns its violations. */
-import { groupBy } from '../../../common/group-by.ts'
 import { allOf, earnedIn } from '../../../common/ledger/entries.ts'
 import { parsePercent, shareOf, WHOLE_PPM } from '../../../common/ledger/rates.ts'
 import { pagesOf } from '../../../common/pages.ts'
@@ -46,7 +45,7 @@ export function nobodyIsPaidTwice(
   transfers: Payouts['transfers'],
 ): string[] {
   const wrong: string[] = []
-  const bySeller = groupBy(transfers.values(), ({ sellerId }) => sellerId)
+  const bySeller = Map.groupBy(transfers.values(), ({ sellerId }) => sellerId)
   for (const ledger of ledgers) {
     const { sellerId, entries } = ledger
     const own = bySeller.get(sellerId) ?? []
@@ -69,7 +68,7 @@ export function sellersHaveEarned(
   adjusted: Payouts['adjusted'],
 ): string[] {
   const wrong: string[] = []
-  for (const [id, own] of groupBy(orders, ({ sellerId }) => sellerId)) {
+  for (const [id, own] of Map.groupBy(orders, ({ sellerId }) => sellerId)) {
     const ledger = ledgers.find(({ sellerId }) => sellerId === id)
     const earned = ledger && earnedIn(totalsOf(ledger))
     const expected = sum(own, earnedWith) + (adjusted.get(id) ?? 0)

@@ -1,5 +1,4 @@
 /** Which payout of a run is in which bank file. A file is known by the name that Agora gave it. */
-import { groupBy } from '../../../common/group-by.ts'
 import { pagesOf } from '../../../common/pages.ts'
 import type { Payout__Output, PayoutRun__Output } from '../../../db-products/api.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
@@ -87,7 +86,7 @@ export function filesBody(
   call: OfficeCall,
   payouts: readonly FiledPayout[],
 ): Pick<RunDetailBody, 'files' | 'unfiled'> {
-  const byFile = groupBy(payouts, ({ inFile }) => inFile ?? '')
+  const byFile = Map.groupBy(payouts, ({ inFile }) => inFile ?? '')
   const files = namesOf(payouts).map((name) => {
     const own = byFile.get(name) ?? []
     return { name, total: countOf(call, own), open: countOf(call, own.filter(isOpen)) }

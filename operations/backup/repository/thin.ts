@@ -3,7 +3,7 @@
  * days, which are counted and not measured. So a marketplace that was off for months, a wrong clock
  * or a burst of backups does not push out the history.
  */
-import { groupBy } from '../../../common/group-by.ts'
+import { groupByKnown } from '../../../common/group-by.ts'
 import { backupsAmong, type StoredBackup, serialOfPiece } from './names.ts'
 import { type Predecessor, replacedAmong } from './predecessors.ts'
 
@@ -73,7 +73,7 @@ function firstOfEach(
   periodOf: (backup: StoredBackup) => number,
   { present, count }: { readonly present: number; readonly count: number },
 ): StoredBackup[] {
-  const periods = groupBy(history, periodOf)
+  const periods = Map.groupBy(history, periodOf)
   const firsts = history.filter((one) => periods.get(periodOf(one))?.at(-1) === one)
   const oldest = firsts.filter((one) => periodOf(one) <= present)[count - 1]
   return oldest === undefined ? firsts : firsts.slice(0, firsts.indexOf(oldest) + 1)
@@ -84,7 +84,7 @@ function firstOfEach(
  * them.
  */
 function beginningsOfStreams(history: readonly StoredBackup[]): StoredBackup[] {
-  const days = groupBy(history, (one) => (one.beginsStream ? dayOf(one) : undefined))
+  const days = groupByKnown(history, (one) => (one.beginsStream ? dayOf(one) : undefined))
   return [...days.values()].flatMap((ofDay) => [
     ...ofDay.slice(0, KEEP_STREAMS),
     ...ofDay.slice(-KEEP_STREAMS),

@@ -1,5 +1,4 @@
 /** The words of the operator's mail, and of the test mail. */
-import { groupBy } from '../../../common/group-by.ts'
 import { type Block, isolated, oneLine, says } from '../../../integrations/mail/letters/content.ts'
 import {
   asHtml,
@@ -54,7 +53,7 @@ export function testLetter(head: Letterhead): Letter {
 /** In the order of the topics. */
 function byKind(notices: readonly Notice[]): [Kind, Notice[]][] {
   const order = Object.keys(topics)
-  return [...groupBy(notices, ({ kind }) => kind)].sort(
+  return [...Map.groupBy(notices, ({ kind }) => kind)].sort(
     ([a], [b]) => order.indexOf(a) - order.indexOf(b),
   )
 }

@@ -1,6 +1,5 @@
 /** Turns what `./agora status` shows as wrong into notices. */
 import { createHash } from 'node:crypto'
-import { groupBy } from '../../../common/group-by.ts'
 import { hideSecrets } from '../../../platform/secrets/hide.ts'
 import { nameOf } from '../../../replication/halt/halt.ts'
 import { isDatabaseGroup, serviceOf } from '../plan.ts'
@@ -16,7 +15,7 @@ import type { Notice, Sight } from './notice.ts'
 export function troublesIn(status: readonly ProcessStatus[]): Sight {
   const members = status.filter(({ role }) => role !== 'removed')
   const replicas = members.filter(({ group }) => isDatabaseGroup(group))
-  const groups = [...groupBy(replicas, serviceOf)]
+  const groups = [...Map.groupBy(replicas, serviceOf)]
   const allWrite = groups.every(([, some]) => some.some(isWritable))
   // While a database is down, the servers only repeat that.
   const isWorthNaming = ({ group, probe }: ProcessStatus): boolean =>
@@ -91,7 +90,7 @@ function ofNotes(processes: readonly ProcessStatus[]): Notice[] {
   const notes = processes.flatMap(({ name, probe }) =>
     (probe.notes ?? []).map((note) => ({ name, note })),
   )
-  return [...groupBy(notes, ({ note }) => gistOf(note))].map(([key, same]) => ({
+  return [...Map.groupBy(notes, ({ note }) => gistOf(note))].map(([key, same]) => ({
     kind: 'note',
     key,
     text: `${same.map(({ name }) => name).join(', ')}: ${same[0].note}`,

@@ -1,5 +1,4 @@
 /** Compares the date and the time of each group with the clocks of its machines. */
-import { groupBy } from '../../../common/group-by.ts'
 import { formatAge } from '../format.ts'
 import { serviceOf } from '../plan.ts'
 import type { ProcessStatus, Warning } from './status.ts'
@@ -18,7 +17,7 @@ type Leads = {
 /** Of the groups that take writes. The time of the others stands still. */
 function leadsIn(processes: readonly ProcessStatus[]): Leads[] {
   const working = processes.filter(({ replication }) => replication?.writable)
-  return [...groupBy(working, serviceOf)].flatMap(([group, about]) => {
+  return [...Map.groupBy(working, serviceOf)].flatMap(([group, about]) => {
     const leads = about
       .flatMap(({ replication }) => (replication?.groupTimeMs ? replication : []))
       .map((status) => ({

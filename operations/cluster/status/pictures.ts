@@ -1,5 +1,4 @@
 /** What the products replicas say about the bucket of pictures. */
-import { groupBy } from '../../../common/group-by.ts'
 import type { BucketFault } from '../../../platform/s3/check.ts'
 import type { ProcessStatus, Warning } from './status.ts'
 
@@ -15,7 +14,7 @@ export function bucketWarnings(
     const fault = process.replication?.bucket?.fault
     return fault === undefined ? [] : [{ process, fault }]
   })
-  return [...groupBy(failing, ({ fault }) => fault.found).values()].map((same) => {
+  return [...Map.groupBy(failing, ({ fault }) => fault.found).values()].map((same) => {
     const { found, advice } = same[0].fault
     const about = same.map(({ process }) => process)
     const names = about.map(({ name }) => name).join(', ')

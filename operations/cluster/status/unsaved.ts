@@ -2,7 +2,6 @@
  * What a restore would lose right now. The replicas know it, so it is also true while no process
  * sends changes to the repository, or while that process hangs.
  */
-import { groupBy } from '../../../common/group-by.ts'
 import { plural } from '../../../common/plural.ts'
 import type { Unsaved } from '../../../replication/backup/tail.ts'
 import { formatAge, formatDuration } from '../format.ts'
@@ -24,7 +23,7 @@ export function atRiskIn(
   backupAgeMs: number | undefined,
 ): AtRisk | undefined {
   const replicas = members.filter(({ group }) => isDatabaseGroup(group))
-  const groups = [...groupBy(replicas, serviceOf).values()].map(knownBest)
+  const groups = [...Map.groupBy(replicas, serviceOf).values()].map(knownBest)
   const known = groups.flatMap((unsaved) => unsaved ?? [])
   const pictures = state?.picturesWaiting ?? 0
   if (known.length === 0) {

@@ -2,7 +2,7 @@
  * Warns of what will go wrong unless somebody acts: damage, backups, certificates, disks, pictures.
  * deploy/monitoring/alerts.yml has most of these rules, too.
  */
-import { groupBy } from '../../../common/group-by.ts'
+import { groupByKnown } from '../../../common/group-by.ts'
 import { parseHostPort } from '../../../common/host-port.ts'
 import type { CertificateExpiry } from '../../../platform/observability/certificates.ts'
 import {
@@ -199,7 +199,7 @@ function ofCertificates(processes: readonly ProcessStatus[], { nowMs }: Situatio
       .filter(({ expiresAtMs }) => expiresAtMs - nowMs < renewalDays * dayMs)
       .map((certificate) => ({ process, certificate })),
   )
-  const same = groupBy(expiring, ({ certificate }) => JSON.stringify(certificate))
+  const same = Map.groupBy(expiring, ({ certificate }) => JSON.stringify(certificate))
   return [...same.values()].map((holders): Found => {
     const { certificate } = holders[0]
     const about = holders.map(({ process }) => process)
@@ -227,11 +227,11 @@ function ofDisks(processes: readonly ProcessStatus[]): Found[] {
     const disk = process.replication?.disk
     return disk === undefined ? [] : [{ process, disk }]
   })
-  const groups = groupBy(replicas, ({ process }) => serviceOf(process))
+  const groups = Map.groupBy(replicas, ({ process }) => serviceOf(process))
   // A new member has no rows yet, but will get those of the others.
   const largest = (group: string, figure: keyof DiskStatus): number =>
     Math.max(...(groups.get(group) ?? []).map(({ disk }) => disk[figure]))
-  const machines = groupBy(replicas, ({ process }) => parseHostPort(process.address)?.host)
+  const machines = groupByKnown(replicas, ({ process }) => parseHostPort(process.address)?.host)
   return [...machines].flatMap(([host, here]): Found[] => {
     const about = here.map(({ process }) => process)
     // Until then, its new tables take space that the old ones will give back.

@@ -1,6 +1,5 @@
 /** The commands that show a seller's items. */
 import { type Command, Option } from 'commander'
-import { groupBy } from '../../../common/group-by.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { printItem } from '../../../roles/cli/item-page.ts'
@@ -61,7 +60,7 @@ export const printItems: PrintPage<ItemBody> = (context, page, whenEmpty) => {
 /** Below the table, whose columns scripts rely on. Items with the same reason share a line. */
 function sayHidden(items: readonly ItemBody[]): void {
   const hidden = items.flatMap(({ id, hidden }) => (hidden ? { id, why: hiddenText(hidden) } : []))
-  for (const [why, same] of groupBy(hidden, ({ why }) => why)) {
+  for (const [why, same] of Map.groupBy(hidden, ({ why }) => why)) {
     const ids = same.map(({ id }) => id).join(', ')
     say(`! ${ids} ${same.length === 1 ? 'is' : 'are'} hidden ${oneLine(why)}`)
   }

@@ -1,5 +1,4 @@
 /** Finds the pictures that a catalogue names among the files that a seller has chosen in a browser. */
-import { groupBy } from '../../../common/group-by.ts'
 
 /** Undefined: it is no address with http or https. */
 export function hostOf(source: string): string | undefined {
@@ -31,7 +30,7 @@ export function depthsOf(sources: Iterable<string>): Map<string, number> {
   const depths = new Map<string, number>()
   let open = [...new Set(sources)].map((source) => ({ source, parts: partsOf(source) }))
   for (let depth = 1; open.length > 0; depth += 1) {
-    open = [...groupBy(open, ({ parts }) => endOf(parts, depth)).values()].flatMap((alike) => {
+    open = [...Map.groupBy(open, ({ parts }) => endOf(parts, depth)).values()].flatMap((alike) => {
       const path = alike[0].parts.join('/')
       return alike.every(({ parts }) => parts.join('/') === path) ? [] : alike
     })
@@ -49,7 +48,7 @@ export function fileFinder<Chosen>(
     const parts = partsOf(pathOf(file))
     return parts.map((_, at) => ({ file, end: endOf(parts, at + 1) }))
   })
-  const byEnd = groupBy(ends, ({ end }) => end)
+  const byEnd = Map.groupBy(ends, ({ end }) => end)
   return (source, depth = 1) => {
     const parts = partsOf(source)
     for (let length = parts.length; length >= Math.min(depth, parts.length); length -= 1) {

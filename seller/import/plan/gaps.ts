@@ -1,5 +1,5 @@
 /** Fills what a file leaves open with the seller's answers: its own categories, and its counts. */
-import { groupBy } from '../../../common/group-by.ts'
+import { groupByKnown } from '../../../common/group-by.ts'
 import { DEFAULT_CATEGORY } from '../../../common/listings.ts'
 import type { CatalogueItem as OwnItem } from '../../api.ts'
 import type { CatalogueItem as Line, Note } from '../read/catalogue.ts'
@@ -47,7 +47,9 @@ export class Answers {
     const anchorOf = (line: Line): OwnItem | undefined =>
       itemOf.get(line) ?? (line.handle ? listings.get(line.handle)?.[0] : undefined)
     const open = [...added, ...itemOf.keys()].filter((line) => isUnsorted(anchorOf(line)))
-    const categories = [...groupBy(open, ({ ownCategory }) => ownCategory && folded(ownCategory))]
+    const categories = [
+      ...groupByKnown(open, ({ ownCategory }) => ownCategory && folded(ownCategory)),
+    ]
       .map(([key, [{ ownCategory: name = '' }, ...others]]) => ({
         name,
         items: 1 + others.length,

@@ -1,7 +1,7 @@
 /** Finds the item that each line of a file means, among those that the seller has. */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { groupBy } from '../../../common/group-by.ts'
+import { groupByKnown } from '../../../common/group-by.ts'
 import { HANDLE_LENGTH_MAX, haveSameValues, type Option } from '../../../common/listings.ts'
 import type { CatalogueItem as OwnItem } from '../../api.ts'
 import type { CatalogueItem as Line } from '../read/catalogue.ts'
@@ -47,7 +47,7 @@ class Pairing {
 
 /** Each way of finding an item goes through all lines before a less certain one gets its turn. */
 export function matchLines(lines: readonly Line[], own: readonly OwnItem[]): Matches {
-  const listings = groupBy(own, ({ handle }) => handle)
+  const listings = groupByKnown(own, ({ handle }) => handle)
   const byId = new Map(own.map((item) => [item.id, item]))
   const bySku = new Map(own.map((item) => [item.sku, item]))
   const pairing = new Pairing(lines, own)
@@ -116,10 +116,10 @@ function pairByName(pairing: Pairing): Matches['ambiguous'] {
   for (const { keyOf, isFor = lacksIdentity, takes = () => true, pairsInOrder } of likenesses) {
     const lines = pairing.openLines().filter(isFor)
     if (lines.length === 0) continue
-    const candidates = groupBy(pairing.free, (item) =>
+    const candidates = groupByKnown(pairing.free, (item) =>
       takes(item) ? keyOf({ ...item, name: listingNameOf(item) }) : undefined,
     )
-    for (const [key, alike] of groupBy(lines, keyOf)) {
+    for (const [key, alike] of groupByKnown(lines, keyOf)) {
       const items = candidates.get(key) ?? []
       // A line without options may be any variant of a listing.
       const isOneToOne = items.length <= alike.length && (pairsInOrder || alike.length === 1)

@@ -1,5 +1,4 @@
 /** Decides what an import does, from a file and the items that the seller has. It sends nothing. */
-import { groupBy } from '../../../common/group-by.ts'
 import { DEFAULT_CATEGORY } from '../../../common/listings.ts'
 import { counted } from '../../../common/plural.ts'
 import type { CatalogueItem as OwnItem } from '../../api.ts'
@@ -42,7 +41,7 @@ export function planImport(read: Catalogue, own: readonly OwnItem[], options: Pl
     ),
   }
   const handleOf = (line: Line) => line.handle ?? matches.itemOf.get(line)?.handle
-  for (const [key, lines] of groupBy(file.items, (line) => handleOf(line) ?? line)) {
+  for (const [key, lines] of Map.groupBy(file.items, (line) => handleOf(line) ?? line)) {
     planListing(lines, typeof key === 'string' ? key : undefined, context, plan)
   }
   planUpdates(file.updates, own, context.options, plan)

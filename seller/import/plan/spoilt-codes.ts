@@ -2,7 +2,7 @@
  * Keeps a code that a spreadsheet has spoilt, such as `417` for `00417`, from doubling its item,
  * from changing another one, and from replacing the whole code. The spoilt one may also be the item's.
  */
-import { groupBy } from '../../../common/group-by.ts'
+import { groupByKnown } from '../../../common/group-by.ts'
 import { detailNames } from '../../../common/item-details.ts'
 import { variantName } from '../../../common/listings.ts'
 import { isSpoiltCopy, originalsFinder, signOfDamage } from '../../../common/spreadsheet.ts'
@@ -60,7 +60,7 @@ function kinAmong(
     ...[...inFile].flatMap((text) => originalsInShop(text).map((other) => ({ text, other }))),
     ...others.flatMap((other) => originalsInFile(other).map((text) => ({ text, other }))),
   ]
-  const kin = groupBy(pairs, ({ text }) => text)
+  const kin = Map.groupBy(pairs, ({ text }) => text)
   return (text = ''): string[] => kin.get(text)?.map(({ other }) => other) ?? []
 }
 
@@ -75,7 +75,7 @@ function withOwnCodes<Row extends Update & Pick<Line, 'repeatedSku'>>(
 ): readonly Row[] {
   let rows = given
   for (const key of ['id', 'sku', 'barcode', 'handle'] as const) {
-    const byCode = groupBy(own, (item) => item[key] || undefined)
+    const byCode = groupByKnown(own, (item) => item[key] || undefined)
     const codeIn = (row: Row) => row[key] || (key === 'sku' && row.repeatedSku) || ''
     const codes = new Set(rows.map(codeIn))
     const kinOf = kinAmong(codes, byCode.keys())
@@ -86,7 +86,7 @@ function withOwnCodes<Row extends Update & Pick<Line, 'repeatedSku'>>(
       const kin = kinOf(code).filter((other) => !byCode.has(code) || isSpoiltCopy(code, other))
       if (kin.length === 0 && !(repeated.has(code) && byCode.has(code))) continue
       const suspects = [code, ...new Set(kin)].flatMap((one) => byCode.get(one) ?? [])
-      const byName: Map<string, OwnItem[]> = groupBy(suspects, ({ name }) => name)
+      const byName: Map<string, OwnItem[]> = Map.groupBy(suspects, ({ name }) => name)
       // A list without names adds no items. There, a code that has kept its digits is proof enough.
       if (![code, ...kin].some(signOfDamage)) byName.set('', suspects)
       unclear.set(code, { suspects, byName })
@@ -119,7 +119,7 @@ function lookalikeFinder(lines: readonly Line[], free: readonly OwnItem[]) {
     new Set(lines.flatMap(ofLine)),
     new Set(lines.length > 0 ? free.flatMap(ofItem) : []),
   )
-  const byName = groupBy(free, listingNameOf)
+  const byName = Map.groupBy(free, listingNameOf)
   return (line: Line): OwnItem | undefined => {
     const texts = ofLine(line)
     if (!texts.some((text) => kinOf(text).length > 0)) return undefined

@@ -1,5 +1,5 @@
 /** Plans the import of a list without names, which changes only prices and stock. */
-import { groupBy } from '../../../common/group-by.ts'
+import { groupByKnown } from '../../../common/group-by.ts'
 import { haveSameValues, VARIANTS_MAX } from '../../../common/listings.ts'
 import type { CatalogueItem as OwnItem } from '../../api.ts'
 import type { Update } from '../read/catalogue.ts'
@@ -22,7 +22,7 @@ export function planUpdates(
     plan.problems.push({ line: update.line, message: found })
     return []
   })
-  for (const [item, rows] of groupBy(known, ({ item }) => item)) {
+  for (const [item, rows] of Map.groupBy(known, ({ item }) => item)) {
     const [{ update: first }] = rows
     // Such as the stock of two places. Neither the first, the last nor their sum is surely right.
     const differs = ({ price, quantity }: Update) => price !== first.price || quantity !== undefined
@@ -43,7 +43,10 @@ const keys = ['sku', 'id', 'barcode', 'handle'] as const
 
 /** Returns a function that gives a row's item, or its problem. An item with another SKU never fits. */
 function finder(own: readonly OwnItem[]): (update: Update) => OwnItem | string {
-  const ways = keys.map((key) => ({ key, index: groupBy(own, (item) => item[key] || undefined) }))
+  const ways = keys.map((key) => ({
+    key,
+    index: groupByKnown(own, (item) => item[key] || undefined),
+  }))
   return (update) => {
     const { sku, options = [] } = update
     for (const { key, index } of ways) {

@@ -1,5 +1,5 @@
 /** Finds out which sheets of a workbook to read, and makes one catalogue of them. */
-import { groupBy } from '../../../common/group-by.ts'
+import { groupByKnown } from '../../../common/group-by.ts'
 import { variantName } from '../../../common/listings.ts'
 import {
   type Catalogue,
@@ -68,7 +68,7 @@ export async function readSheets(
   }
   return {
     layout: first.layout,
-    columns: [...groupBy(columns, ({ name }) => name).values()].map(([one]) => one),
+    columns: [...Map.groupBy(columns, ({ name }) => name).values()].map(([one]) => one),
     questions: contents.flatMap((one) => one.questions),
     items,
     updates,
@@ -100,8 +100,8 @@ function chooseSheets(all: readonly Sheet[], wanted: ReadOptions['sheets'] = [])
 function inOneSheet(contents: readonly SheetContent[], step: number, report: Report) {
   const rows: Update[] =
     contents.length > 1 ? contents.flatMap((one) => [...one.items, ...one.updates]) : []
-  const bySku = groupBy(rows, ({ sku, barcode, id }) => sku || barcode || id || undefined)
-  const byName = groupBy(rows, ({ name, options = [] }) => name && variantName(name, options))
+  const bySku = groupByKnown(rows, ({ sku, barcode, id }) => sku || barcode || id || undefined)
+  const byName = groupByKnown(rows, ({ name, options = [] }) => name && variantName(name, options))
   const namesakes = [...byName.values()].filter((alike) =>
     alike.some((one) => !one.sku || one.handle),
   )

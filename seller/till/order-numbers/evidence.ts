@@ -1,5 +1,4 @@
 /** Compares the orders of a file with those that the till has sold under the same numbers. */
-import { groupBy } from '../../../common/group-by.ts'
 import { originalsFinder, signOfDamage } from '../../../common/spreadsheet.ts'
 import type { OrderNote, SoldOrder } from '../booked.ts'
 import { isOfOtherDay, isOfSameDay } from './days.ts'
@@ -33,12 +32,12 @@ const areOfOneSeries = (a: string, b: string): boolean =>
 
 /** Returns a function that gives the sales whose numbers a spreadsheet has, or had, changed. */
 function relativesFinder(notes: readonly OrderNote[], memory: SoldOrders) {
-  const sales = groupBy(memory.all, ({ number }) => number)
+  const sales = Map.groupBy(memory.all, ({ number }) => number)
   const soldOriginalsOf = originalsFinder(sales.keys())
   const originalsOf = originalsFinder(notes.map(({ number }) => number))
   const mayBeCopy = ({ number, isSpoilt }: OrderNote): boolean =>
     isSpoilt ?? (!/^\d*$/.test(number) && !signOfDamage(number))
-  const copies = groupBy(
+  const copies = Map.groupBy(
     [...sales]
       .filter(([, same]) => same.some(mayBeCopy))
       .flatMap(([copy]) => originalsOf(copy).map((original) => ({ original, copy }))),

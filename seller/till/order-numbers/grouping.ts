@@ -1,6 +1,5 @@
 /** Gathers the rows of a file into orders by their numbers, wherever in the file they stand. */
 import { createHash } from 'node:crypto'
-import { groupBy } from '../../../common/group-by.ts'
 import { signOfDamage } from '../../../common/spreadsheet.ts'
 import type { Units } from '../../../common/stores.ts'
 import type { OrderNote, SoldOrder } from '../booked.ts'
@@ -76,7 +75,7 @@ export function groupRows(rows: readonly TableRow[], options: Options): Group[] 
     return { row, at, key: isAlone ? at : `${keyOf(row)}\n${row.days}` }
   })
   const groups: Group[] = []
-  for (const open of groupBy(placed, ({ key }) => key).values()) {
+  for (const open of Map.groupBy(placed, ({ key }) => key).values()) {
     for (let [head] = open; open.length > 0; [head] = open) {
       const { row, at: first } = head
       const sale = saleAt(first)

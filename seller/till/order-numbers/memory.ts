@@ -3,7 +3,6 @@
  * only a trace in a Bloom filter. It may take a new number for a sold one, but never the reverse.
  */
 import { createHash } from 'node:crypto'
-import { groupBy } from '../../../common/group-by.ts'
 import type { OrderNote, SoldOrder, SoldOrdersSummary } from '../booked.ts'
 
 /** As JSON. That is about 150,000 orders, and so more than the largest file has. */
@@ -47,7 +46,7 @@ export class SoldOrders {
 
   /** Oldest first. */
   withNumberOf(order: Numbered): readonly SoldOrder[] {
-    this.#byKey ??= groupBy(this.#kept, keyOf)
+    this.#byKey ??= Map.groupBy(this.#kept, keyOf)
     return this.#byKey.get(keyOf(order)) ?? []
   }
 

@@ -2,7 +2,6 @@
  * Recognises order numbers that begin anew, for example each day. Then a number that the till has
  * sold may belong to a new order.
  */
-import { groupBy } from '../../../common/group-by.ts'
 import type { OrderNote, SoldOrder } from '../booked.ts'
 import type { Books } from '../books.ts'
 import { isOfOtherDay, isOfSameDay, localDay } from './days.ts'
@@ -119,7 +118,7 @@ export class Restarts {
       const alike = this.#salesOf(order).filter((sale) => hasGoodsOf(order.note, sale))
       return [...new Set(alike.map(dayOf))]
     })
-    return Math.max(0, ...[...groupBy(days, (day) => day).values()].map(({ length }) => length))
+    return Math.max(0, ...[...Map.groupBy(days, (day) => day).values()].map(({ length }) => length))
   }
 
   #isStart(order: Judged): boolean {

@@ -1,5 +1,4 @@
 /** Works out who gets what of a lost payment that is kept. It is pure. */
-import { groupBy } from '../../../../common/group-by.ts'
 import {
   costOf,
   type Credit,
@@ -57,12 +56,14 @@ export function planOf({ amountLeft, booked, goods = noGoods }: Known): Plan {
   const left = Math.max(0, amountLeft - costOf(booked))
   if (left === 0) return nothingToCredit
   const unbooked = unbookedOf(goods, booked)
-  const shares = [...groupBy(unbooked.lines, ({ sender }) => sender)].flatMap(([sender, lines]) => {
-    const postage = unbooked.postage.filter((one) => one.sender === sender)
-    const sellerId = sellerIdIn(sender)
-    if (sellerId === undefined) return []
-    return { sellerId, amount: costOf({ lines, postage }), shipping: sumOfPostage(postage) }
-  })
+  const shares = [...Map.groupBy(unbooked.lines, ({ sender }) => sender)].flatMap(
+    ([sender, lines]) => {
+      const postage = unbooked.postage.filter((one) => one.sender === sender)
+      const sellerId = sellerIdIn(sender)
+      if (sellerId === undefined) return []
+      return { sellerId, amount: costOf({ lines, postage }), shipping: sumOfPostage(postage) }
+    },
+  )
   // The marketplace keeps the price of a partner's goods, because it owes that to the partner.
   const hasPartners = unbooked.lines.some(({ sender }) => sellerIdIn(sender) === undefined)
   const toCredit = hasPartners ? Math.min(left, sumOfShares(shares)) : left

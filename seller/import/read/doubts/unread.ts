@@ -1,5 +1,5 @@
 /** Asks about an unread column that may hold a status, or the options of rows with one name. */
-import { groupBy } from '../../../../common/group-by.ts'
+import { groupByKnown } from '../../../../common/group-by.ts'
 import { OPTION_LENGTH_MAX } from '../../../../common/listings.ts'
 import { no, yes } from '../layouts/layout.ts'
 import { excerpt, type Report } from '../report.ts'
@@ -77,8 +77,8 @@ function namesakesIn(table: Table): [Row, ...Row[]][] {
   const offered = table.rows.filter((row) => !row.isHidden && table.cell(row, 'price') !== '')
   const slots = table.allSlots().filter(({ field }) => !offerFields.test(field))
   const keyOf = (row: Row) => JSON.stringify(slots.map((slot) => cellAt(row, slot)))
-  return [...groupBy(offered, (row) => table.cell(row, 'name') || undefined).values()]
-    .flatMap((rows) => (rows.length > 1 ? [...groupBy(rows, keyOf).values()] : []))
+  return [...groupByKnown(offered, (row) => table.cell(row, 'name') || undefined).values()]
+    .flatMap((rows) => (rows.length > 1 ? [...Map.groupBy(rows, keyOf).values()] : []))
     .filter((rows) => rows.length > 1)
 }
 

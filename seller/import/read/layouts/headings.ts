@@ -1,5 +1,4 @@
 /** Compares the names of columns with those that a layout has. */
-import { groupBy } from '../../../../common/group-by.ts'
 import { currencyInHeader } from '../values/currency.ts'
 import { folded, listOf } from '../values/words.ts'
 import type { ColumnName } from './layout.ts'
@@ -73,7 +72,7 @@ export function finderOf(
   headings: readonly Heading[],
   how: 'exact' | 'loose',
 ): (key: Key) => readonly Heading[] {
-  const byKey = groupBy(headings, (heading) => heading[how])
+  const byKey = Map.groupBy(headings, (heading) => heading[how])
   return (key) => {
     if (key instanceof RegExp) return headings.filter((heading) => key.test(heading[how]))
     if (how === 'exact' || !key.endsWith('*')) return byKey.get(key) ?? []

@@ -1,5 +1,4 @@
 /** Gathers the rows of each product, in the way that its layout names. */
-import { groupBy } from '../../../../common/group-by.ts'
 import { allCombinations, countCombinations } from '../../../../common/listings.ts'
 import type { Field } from '../catalogue.ts'
 import type { VariantRows } from '../layouts/layout.ts'
@@ -60,7 +59,10 @@ function ofEquals(table: Table, rows: Group): Product {
 
 /** A row with an empty key stands alone. */
 function* byKey(table: Table, keyOf: (row: Row) => string): Iterable<Product> {
-  const groups = groupBy(table.rows, (row) => cleanLine(keyOf(row), 'name', () => undefined) || row)
+  const groups = Map.groupBy(
+    table.rows,
+    (row) => cleanLine(keyOf(row), 'name', () => undefined) || row,
+  )
   for (const rows of groups.values()) yield ofEquals(table, rows)
 }
 
@@ -113,7 +115,7 @@ function* afterTheirProduct(table: Table, report: Report): Iterable<Product> {
   const keyOf = (row: Row) => table.cell(row, 'parent') || table.cell(row, 'handle') || row
   const groups =
     table.has('parent') || table.has('handle')
-      ? groupBy(table.rows, keyOf).values()
+      ? Map.groupBy(table.rows, keyOf).values()
       : runs(table.rows, (row) => !isProduct(row))
   for (const group of groups) {
     const [head, ...repeats] = group.filter(isProduct)

@@ -1,5 +1,5 @@
 /** Reads a list that only gives new prices or stock counts for items that the seller has. */
-import { groupBy } from '../../../../common/group-by.ts'
+import { groupByKnown } from '../../../../common/group-by.ts'
 import type { Field, ReadOptions, Update } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Report, type Tell } from '../report.ts'
 import { isHiddenRow } from '../stray-rows.ts'
@@ -15,7 +15,7 @@ export function updatesOf(table: Table, options: ReadOptions, report: Report): U
     const cell = table.cell(row, field)
     return cell === '' || isPlaceholder(cell) ? undefined : cell
   }
-  const heads = groupBy(table.rows, (row) => valueIn(row, 'handle'))
+  const heads = groupByKnown(table.rows, (row) => valueIn(row, 'handle'))
   const read = (row: Row, tell: Tell): Update | undefined => {
     const [sku, barcode, id, handle, name] = namingFields.map((one) => valueIn(row, one))
     if (!sku && !barcode && !id && !handle) throw new RefusedRow('has no SKU, barcode or id')
@@ -49,7 +49,7 @@ function overLocations(updates: readonly Update[], table: Table): Update[] {
   const ignorable = table.slots('location').map(({ name }) => name)
   const message = `it has units in several locations. Export only the location that you sell from, or ignore the column "${excerpt(ignorable[0] ?? '')}" to add them up`
   table.questions.set(message, { field: 'quantity', message, columns: [], ignorable })
-  const variants = groupBy(updates, (one) => JSON.stringify([one.handle, one.options, one.sku]))
+  const variants = Map.groupBy(updates, (one) => JSON.stringify([one.handle, one.options, one.sku]))
   return [...variants.values()].map(([first, ...others]) => {
     const stocked = [first, ...others].flatMap(({ quantity }) => quantity || [])
     if (stocked.length === 0) return first

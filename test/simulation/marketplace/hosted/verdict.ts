@@ -1,5 +1,5 @@
 /** Checks the rules about payments on Stripe's page. The other verdicts apply to them, too. */
-import { groupBy } from '../../../../common/group-by.ts'
+import { groupByKnown } from '../../../../common/group-by.ts'
 import { type PurchaseRow, purchases } from '../../../../db-customers/purchases/tables.ts'
 import { cartOf, type Scenario } from '../scenario.ts'
 import { unitsOf } from '../watch.ts'
@@ -28,7 +28,7 @@ export function* checkWaiting({ customers, scenario }: World, payers: Payers): G
     if (!isTrue) yield `Y16: ${id} has a payment, but nobody has paid`
   }
   const { unitsMax } = payers.plan
-  for (const [buyerId, own] of groupBy(rows, ({ buyer_id }) => buyer_id)) {
+  for (const [buyerId, own] of Map.groupBy(rows, ({ buyer_id }) => buyer_id)) {
     const waiting = own.filter((row) => row.state === 'unpaid' && row.authorization_id === null)
     const held = unitsOf(waiting.flatMap(({ lines }) => lines))
     const bought = unitsOf(own.flatMap(({ state, lines }) => (state === 'completed' ? lines : [])))
@@ -63,7 +63,7 @@ export function* checkPages(
     // Nobody has the address of a page that was never recorded.
     const isLeft = status === 'authorized' || (status === 'open' && row !== undefined)
     if (isLeft) yield `Y14: ${reference} is ${row?.state}, and its page is ${status}`
-    for (const [id, same] of groupBy(refunds, (refund) => refund.reference)) {
+    for (const [id, same] of groupByKnown(refunds, (refund) => refund.reference)) {
       if (same.length > 1) yield `Y17: refund ${id} is made ${same.length} times`
     }
   }

@@ -1,6 +1,5 @@
 /** What must hold of the rows of a ledger, whatever has led to them. Each violation is a sentence. */
 import { isDeepStrictEqual } from 'node:util'
-import { groupBy } from '../../../../common/group-by.ts'
 import { allOf, amountNames } from '../../../../common/ledger/entries.ts'
 import {
   balances,
@@ -38,7 +37,7 @@ export const numbersIn = (tables: Owners): string[] => [
 
 /** M17, M18: the receipts and the credit notes of each seller and series count from 1. */
 function* checkNumbers(tables: Owners): Generator<string> {
-  for (const [prefix, own] of groupBy(numbersIn(tables), (number) => number.slice(0, -6))) {
+  for (const [prefix, own] of Map.groupBy(numbersIn(tables), (number) => number.slice(0, -6))) {
     const isRunning = own.sort().every((number, n) => Number(number.slice(prefix.length)) === n + 1)
     if (!isRunning) yield `M17: the numbers ${own.join(', ')} have a gap or a repeat`
   }
