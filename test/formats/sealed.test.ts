@@ -60,9 +60,9 @@ it('a piece opens whole', async () => {
 
 it('the copy of a picture is found by its name, and opens whole', async () => {
   const key = await readKeyFile(join(folder, 'made-up-key.txt'))
-  const store = openFolderRepository(assetPath('test/formats/picture-1'))
+  const repository = openFolderRepository(assetPath('test/formats/picture-1'))
   const getBinding = async () => ({ marketplace: '0123456789ab', former: [] })
-  const copyOf = await copiesIn({ store, key }, [{ getBinding } as unknown as PictureGroup])
+  const copyOf = await copiesIn({ repository, key }, [{ getBinding } as unknown as PictureGroup])
   const bytes = Buffer.from('the picture')
   expect(await copyOf(hash('sha256', bytes))).toEqual({ bytes })
 })

@@ -68,11 +68,12 @@ async function roll(market: Market): Promise<Figures> {
   await untilAllIsStored(market)
   await market.cluster.stop()
   const key = await readKeyFile(keyFileOf(market))
-  const store = openRepository({ kind: 'folder', path: backupsOf(market) })
-  const found = await findNewest(store, key)
+  const repository = openRepository({ kind: 'folder', path: backupsOf(market) })
+  const found = await findNewest(repository, key)
   const path = join(workFolder, 'backup.gz')
   await unseal(found.open(), key, path)
-  const options = { found, store, key, path, workFolder, untilMs: undefined, signal: scope.signal }
+  const { signal } = scope
+  const options = { found, repository, key, path, workFolder, untilMs: undefined, signal }
   const { result, tookMs } = await stopwatch(() => rollForward(options))
   const purchases = result.totals['customers.purchases'] ?? 0
   check(purchases > 0 && result.pieces > 0, result)
