@@ -133,7 +133,6 @@ export type SettingsBody = z.infer<typeof settings>
 export type LegalPageBody = z.infer<typeof legalPage>
 export type KeptMailBody = z.infer<typeof keptMail>
 export type DueMailBody = z.infer<typeof dueMail>
-export type DueMailsBody = z.infer<typeof dueMails>
 
 /** What an office tells its page. It is part of the HTML, so it needs no login. */
 export type OfficeSettings = Omit<SiteSettings, 'deskUrl' | 'shopUrl'> & {
@@ -153,4 +152,3 @@ export const links = z.object({
     .meta({ description: 'With its key. Null: this office does not know it.' }),
 })
 
-export type LinksBody = z.infer<typeof links>

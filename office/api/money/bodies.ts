@@ -263,7 +263,6 @@ export type RunDetailBody = z.infer<typeof runDetail>
 export type RunMadeBody = z.infer<typeof runMade>
 export type SepaObstacle = z.infer<typeof sepaObstacle>
 export type BankFileBody = z.infer<typeof bankFile>
-export type RunPaidBody = z.infer<typeof runPaid>
 export type PayoutMarkedBody = z.infer<typeof payoutMarked>
 export type LockBody = z.infer<typeof lock>
 export type PayoutsEnteredBody = z.infer<typeof payoutsEntered>

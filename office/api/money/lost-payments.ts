@@ -119,7 +119,6 @@ export const lostDecision = z
   })
   .meta({ id: 'LostPaymentDecision' })
 
-export type LostRefundRequest = JsonFields<typeof lostRefund>
 export type LostKeepingRequest = JsonFields<typeof lostKeeping>
 export type LostPaymentBody = z.infer<typeof lostPayment>
 export type LostDecisionBody = z.infer<typeof lostDecision>

@@ -102,7 +102,6 @@ export const partnerPayment = z.strictObject({
   reference,
 })
 
-export type { LegalDetailsRequest } from '../../../seller/api/money.ts'
 export type SellerPaymentRequest = z.input<typeof sellerPayment>
 export type AdjustmentRequest = z.input<typeof adjustment>
 export type NewRunRequest = z.input<typeof newRun>
