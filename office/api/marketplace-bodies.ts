@@ -151,4 +151,3 @@ export const links = z.object({
     .nullable()
     .meta({ description: 'With its key. Null: this office does not know it.' }),
 })
-
