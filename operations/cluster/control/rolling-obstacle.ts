@@ -63,7 +63,8 @@ export function obstacleOf(replica: Replica, stopAndStart: string): string | und
   if (version > stateVersion) {
     return `${name} runs a newer Agora, whose data this one cannot read. Nothing was restarted.`
   }
-  if (version >= oldestRolling && !isShared) return undefined
+  // Builds between two releases share their gates (versionOf), so they must not run side by side.
+  if (version === oldestRolling && !isShared) return undefined
   const why = isShared
     ? 'runs an older Agora on your PostgreSQL, whose tables this one must change'
     : 'or its group runs an Agora that is too old to work together with this one'
