@@ -5,21 +5,24 @@
 import { createHash, randomBytes, randomUUID } from 'node:crypto'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
+import { PICTURES_MAX } from '../../common/listings.ts'
 import { isPictureHash, PICTURE_MAX_BYTES, type PictureType } from '../../common/pictures.ts'
-import { type Bucket, bucketError, type Urgency } from '../../platform/s3/bucket.ts'
 import {
   findRows,
   type ReadSource,
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
+import { type Bucket, bucketError, type Urgency } from '../../platform/s3/bucket.ts'
 import { type Client, CostlyCalls } from '../../replication/replica/costly-calls.ts'
 import type { Submission } from '../../replication/replica/declarations.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'
 import { contextOfCommand, resultOf } from '../../replication/replica/requests.ts'
 import type { AppliedResult, RequestContext } from '../../replication/state-machine/application.ts'
-import type { OwnItem } from '../items/rows.ts'
+import { resultsTable } from '../../replication/state-machine/state-tables.ts'
+import { belongsTo, type OwnItem } from '../items/rows.ts'
+import { items } from '../items/tables.ts'
+import { sellers } from '../sellers/tables.ts'
 import { type Download, Downloads } from './downloads.ts'
-import { seemsAcceptable } from './forecast.ts'
 import {
   generationPattern,
   NO_OBJECT,
@@ -222,4 +225,27 @@ function following(request: RequestContext): RequestContext {
 function asBucketError(error: unknown): never {
   if (!(error instanceof AppError) || error.details.pictureStore === true) throw error
   throw bucketError('The object store is too slow for all the pictures that are asked for', error)
+}
+
+// Guesses from a replica's own rows whether an upload will be accepted.
+
+type UploadSummary = OwnItem & Uploader & { readonly requestId: string; readonly sizeBytes: number }
+
+/** False in any doubt, and for a repeated request. The rows may be stale, so this decides nothing. */
+async function seemsAcceptable(upload: UploadSummary, source: ReadSource): Promise<boolean> {
+  const { sellerId, ifVersion, picturesMaxBytes } = upload
+  const [[item], [seller], [result]] = await Promise.all([
+    findRows(source, items, [{ serial: upload.item.serial }]),
+    findRows(source, sellers, [{ seller_id: sellerId }]),
+    findRows(source, resultsTable, [{ request_id: upload.requestId }]),
+  ])
+  const bytes = (seller?.picture_bytes ?? 0) + upload.sizeBytes
+  return (
+    result === undefined &&
+    belongsTo(item, sellerId) &&
+    item.category === upload.item.category &&
+    (ifVersion === 0 || ifVersion === item.version) &&
+    item.pictures.length < PICTURES_MAX &&
+    (picturesMaxBytes === 0 || bytes <= picturesMaxBytes)
+  )
 }

@@ -7,21 +7,21 @@
  */
 import { assert } from '../../../common/assert.ts'
 import { spellingsOf } from '../../../common/fold.ts'
+import { IdSet } from '../../../common/id-set.ts'
+import { compare, highestIn, Page, type Paging, type Rank } from '../ranking.ts'
+import { type Speller, termsOfItem, wordsOfItem } from '../terms.ts'
+import { Variants } from '../variants.ts'
+import { bitsOfTerm, type TermCounts, type Weighing, weigh } from '../weighing.ts'
 import { candidatesFor } from './candidates.ts'
 import { Descriptions } from './descriptions.ts'
 import { listingsWith, lookUp } from './matching.ts'
 import { readName } from './names.ts'
-import { OfferCounts } from './offer-counts.ts'
 import { type Phrase, phraseOf } from './phrase.ts'
 import { hashOf } from './postings.ts'
-import { compare, highestIn, Page, type Paging, type Rank } from '../ranking.ts'
 import { type Candidate, scoreItems, scoreOf } from './scoring.ts'
 import { type Filters, type IndexedItem, noListing, Segment } from './segment.ts'
 import { TermShare } from './term-share.ts'
-import { type Speller, termsOfItem, wordsOfItem } from '../terms.ts'
-import { Variants } from '../variants.ts'
 import { Vocabulary } from './vocabulary.ts'
-import { bitsOfTerm, type TermCounts, type Weighing, weigh } from '../weighing.ts'
 
 export type Query = Paging & {
   readonly filters: Filters
@@ -260,5 +260,20 @@ export class SearchIndex {
       page.considerAll(segment, places, { scores: needed || scores, filters })
     }
     return { ranks: page.ranks, isPartial: false }
+  }
+}
+
+/** Counts the items that each seller has on sale, while the search index follows them. */
+class OfferCounts {
+  /** Those with at least one. */
+  readonly sellers = new IdSet()
+  readonly #counts = new Map<number, number>()
+
+  /** For each change of an item. A new one was not on sale. */
+  note(sellerId: number, onSale: { readonly before: boolean; readonly after: boolean }): void {
+    if (onSale.before === onSale.after) return
+    const count = (this.#counts.get(sellerId) ?? 0) + (onSale.after ? 1 : -1)
+    this.#counts.set(sellerId, count)
+    this.sellers.set(sellerId, count > 0)
   }
 }
