@@ -16,15 +16,21 @@ import {
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
 import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
-import { rewriteTraces, traceCursor } from '../../replication/state-machine/traces.ts'
+import {
+  mapObjects,
+  rewriteTraces,
+  traceCursor,
+  type Traces,
+} from '../../replication/state-machine/traces.ts'
 import { accountKeyMessage } from '../accounts/messages.ts'
+import type { AccountView } from '../accounts/outcomes.ts'
 import { provenAccount } from '../accounts/passwords.ts'
 import { type AccountRow, accounts } from '../accounts/tables.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Deletions__Output } from '../gen/index.ts'
-import { eraseMore, eraseRows } from './erase.ts'
-import { tracesOf } from './traces.ts'
+import type { PurchaseView } from '../purchases/outcomes.ts'
+import { erasedNames, eraseMore, eraseRows } from './erase.ts'
 
 const oneAccount = z.object({ account: field.accountKey })
 
@@ -149,4 +155,46 @@ async function eraseTraces(
     for (const account of erasing) tables.put(accounts, { ...account, deletion: 'done' })
   }
   return succeed({ nextCursor })
+}
+
+type Erased = readonly Pick<AccountRow, 'role' | 'id'>[]
+
+/** Where stored results and the feed have copies of what erase.ts has erased. */
+function tracesOf(erased: Erased): Traces {
+  const ids = erased.map(({ id }) => id).join('|')
+  return {
+    resultsWith: `"(buyer_)?id": (${ids})[,}]|USERNAME_TAKEN`,
+    result: (outcome) => inResult(outcome, erased),
+    changes: {
+      keys: erased.map(({ role, id }) => `${role}-${id}`),
+      rewrite({ kind, data }) {
+        if (kind !== 'account') return data
+        const shown = JSON.parse(data)
+        const { username, name } = erasedNames(shown.id)
+        return JSON.stringify({ ...shown, username, name })
+      },
+    },
+  }
+}
+
+async function inResult(outcome: Outcome<unknown>, erased: Erased): Promise<Outcome<unknown>> {
+  if (outcome.ok) {
+    return { ...outcome, value: await mapObjects(outcome.value, (one) => inView(one, erased)) }
+  }
+  // Its message has a username, and nothing says whose it is.
+  return outcome.code === 'USERNAME_TAKEN' ? { ok: false, code: outcome.code } : outcome
+}
+
+/** Knows accounts and purchases by their columns. */
+function inView(view: object, erased: Erased): object {
+  const isErased = (role: string, id: number): boolean =>
+    erased.some((one) => one.role === role && one.id === id)
+  if ('username_key' in view) {
+    const { standing: _, ...account } = view as AccountView
+    return isErased(account.role, account.id) ? { ...account, ...erasedNames(account.id) } : view
+  }
+  if (!('card_last4' in view)) return view
+  const { facts: _, screening, ...purchase } = view as PurchaseView
+  if (!isErased('buyer', purchase.buyer_id)) return view
+  return { ...purchase, ...(screening && { screening: { ...screening, note: '' } }) }
 }

@@ -1,7 +1,12 @@
 /** Sets and confirms the e-mail address of an account. resets.ts resets a password through it. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { CONFIRMATION_NEEDS_PASSWORD, type LinkKind } from '../../common/office/mail.ts'
+import {
+  BEFORE_CONFIRMATION_MS,
+  CONFIRMATION_NEEDS_PASSWORD,
+  type LinkKind,
+  type MailCause,
+} from '../../common/office/mail.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { writeMail } from '../../replication/mail/rows.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
@@ -10,9 +15,8 @@ import { provenAccount } from '../accounts/passwords.ts'
 import { type AccountRow, accounts, lastLogins } from '../accounts/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { mailRecentPurchases } from './catch-up.ts'
 import { formerEmailsOf, notify, retireAddress } from './notices.ts'
-import { emailKey, type Limit, limitsOfMailbox, stampOf, takeAttempt } from './rows.ts'
+import { emailKey, type Limit, limitsOfMailbox, mailAccount, stampOf, takeAttempt } from './rows.ts'
 import { signUpOf } from './sign-ups.ts'
 import { type EmailRow, emails, type SignUpRow, signUps } from './tables.ts'
 
@@ -162,4 +166,35 @@ export async function followLink(
     return succeed({ account, email, signUp })
   }
   return refuse('LINK_INVALID')
+}
+
+const LATEST_MAX = 10
+
+const recentCausesSql = `
+  WITH latest AS (
+    SELECT id, serial, state, stepped_at_ms FROM state.purchases WHERE buyer_id = $1
+    ORDER BY serial DESC LIMIT ${LATEST_MAX}
+  ) (
+    SELECT 'purchase' AS kind, id AS about, serial FROM latest
+    WHERE state = 'completed' AND stepped_at_ms > $2
+  ) UNION ALL (
+    SELECT 'refund', id, serial FROM state.refunds
+    WHERE purchase_id IN (SELECT id FROM latest) AND state = 'completed' AND opened_at_ms > $2
+      AND (total ->> 'amount')::bigint > 0
+    ORDER BY serial DESC LIMIT ${LATEST_MAX}
+  ) ORDER BY kind, serial`
+
+/**
+ * A buyer may pay first, and enter or confirm an address a minute later. Purchases and refunds
+ * write no mail for an account without one, so the first confirmation looks them up.
+ */
+async function mailRecentPurchases(
+  id: number,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<void> {
+  const { rows } = await tables.select(recentCausesSql, [id, groupTimeMs - BEFORE_CONFIRMATION_MS])
+  for (const { kind, about } of rows as MailCause[]) {
+    await mailAccount({ role: 'buyer', id }, { kind, about }, tables, groupTimeMs)
+  }
 }

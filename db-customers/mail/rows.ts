@@ -20,7 +20,7 @@ export const accountsWithEmailSql = `
 
 /**
  * Does nothing unless the account has an address that gets mails. Only a decision about the
- * account can wait for a pending one, because catch-up.ts could not look it up.
+ * account can wait for a pending one, because links.ts could not look it up.
  */
 export async function mailAccount(
   to: Addressee,
