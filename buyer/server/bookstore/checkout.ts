@@ -10,7 +10,7 @@ import type { Api } from '../../../platform/http/api.ts'
 import { idempotencyOf } from '../../../platform/http/idempotency.ts'
 import { beginWaiting } from '../../../platform/http/limits.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import { problemsOfProvider } from '../../operations/buy.ts'
+import type { Purchase, Suggestion } from '../../../purchases/ports.ts'
 import {
   findOpened,
   type Open,
@@ -19,14 +19,13 @@ import {
   requireOpenCheckout,
   tagOf,
 } from '../../../purchases/request/buy.ts'
-import type { Purchase } from '../../../purchases/ports.ts'
 import { ANSWER_WITHIN_MS } from '../../../purchases/timing.ts'
+import { problemsOfProvider } from '../../operations/buy.ts'
 import type { BuyerOptions } from '../options.ts'
 import { postageOf } from '../purchases.ts'
 import { answer, type BookAnswer, order } from './bodies.ts'
 import { fillCart, Rejection } from './cart.ts'
 import { type Call, noteOf, tierOfGuest } from './guest.ts'
-import { suggestedBooks } from './suggestions.ts'
 
 const refusalsOfCart: readonly ErrorCode[] = ['OUT_OF_STOCK', 'QUANTITY_LIMIT']
 const sessionEnded: readonly ErrorCode[] = ['UNAUTHENTICATED', 'SESSION_EXPIRED']
@@ -159,4 +158,35 @@ async function outcomeOf(purchase: Purchase, untilMs: number, call: Call): Promi
   const found = findOpened(call.groups.customers, call.idempotency, deadline)
   // An error would hide that there is a purchase.
   return (await found.catch(() => undefined)) ?? purchase
+}
+
+// The books that an answer suggests. Pages print "title by author", so the seller stands in.
+
+const SUGGESTIONS_TIMEOUT_MS = 1_000
+
+/** Many of these pages put a text into their HTML as it is, and any seller can choose one. */
+const isHarmless = (text: string): boolean => !text.includes('<')
+
+/** It never fails, because an error would hide that there is a purchase. */
+async function suggestedBooks(
+  suggestions: readonly Suggestion[],
+  call: Call,
+): Promise<BookAnswer['suggestedBooks']> {
+  const wanted = suggestions.filter(({ name }) => isHarmless(name))
+  if (wanted.length === 0) return []
+  const deadline = { ...call.deadline, atUnixMs: Date.now() + SUGGESTIONS_TIMEOUT_MS }
+  // An item's seller never changes, so any replica knows it.
+  const request = {
+    context: { local: true },
+    ids: wanted.map(({ itemId }) => itemId),
+    mayLack: true,
+  }
+  const found = await call.groups.products.getItems(request, { deadline }).catch(() => undefined)
+  const books = wanted.map(async ({ itemId: bookId, name: title }) => {
+    const item = found?.items.find(({ id }) => id === bookId)
+    if (item === undefined) return []
+    const seller = await call.sellerName(item, deadline)
+    return [{ bookId, title, author: isHarmless(seller) ? seller : `Seller ${item.sellerId}` }]
+  })
+  return (await Promise.all(books)).flat()
 }
