@@ -3,9 +3,11 @@ import { createReadStream, statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { Readable } from 'node:stream'
 import { type Command, CommanderError, InvalidArgumentError, Option } from 'commander'
+import { type SetupStep, setupWords } from '../../../common/office/settings.ts'
 import { progress } from '../../../platform/terminal/progress.ts'
 import { piecesOfFile } from '../../../platform/text-file.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
+import { asTyped } from '../../../roles/cli/context.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
@@ -24,7 +26,6 @@ import {
 import { hasOpenDoubts, ImportRun } from '../../import/run.ts'
 import { marketOf } from './export.ts'
 import type { Context } from './flags.ts'
-import { sayIfHeldBack } from './held-back.ts'
 import {
   type AnswerFlags,
   addAnswerFlags,
@@ -194,4 +195,20 @@ async function loadPictures(
 function during<Value>(text: () => string, work: () => Promise<Value>): Promise<Value> {
   const end = progress.begin(text)
   return work().finally(end)
+}
+
+const commands: Readonly<Record<SetupStep, string>> = {
+  shipping: 'shipping --help',
+  legalDetails: 'legal-details set --help',
+}
+
+/** Tells a seller whose items the operator keeps off sale until it has finished its setup. */
+async function sayIfHeldBack(context: Context): Promise<void> {
+  const setup = await context.client.setup().catch((error: unknown) => {
+    // A failure here must not look like one of the import.
+    if (!(error instanceof ApiProblem)) throw error
+  })
+  if (!setup?.isRequired || setup.missing.length === 0) return
+  say(`Your items are not on sale until you have ${setupWords(setup.missing)}.`)
+  for (const step of setup.missing) say(`See ${asTyped(context, commands[step])}`)
 }

@@ -1,4 +1,4 @@
-/** Reads the options of a row as the file has them. fit-options.ts makes them valid. */
+/** Reads the options of a row as the file has them. items.ts makes them valid. */
 import type { Option } from '../../../../common/listings.ts'
 import { cellAt, type Row, type Table } from '../table.ts'
 
