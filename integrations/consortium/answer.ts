@@ -2,20 +2,27 @@
 import type { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
+import { detailsIn } from '../../common/item-details.ts'
 import { jsonIn } from '../../common/json.ts'
+import { pictureHashIn } from '../../common/pictures.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
 import { monthOf } from '../../common/trades.ts'
-import { deliveredOf, postageOwed, type ShownItem, tradeShapes } from '../../db-products/api.ts'
+import {
+  deliveredOf,
+  type OfferChange,
+  postageOwed,
+  type ShownItem,
+  tradeShapes,
+} from '../../db-products/api.ts'
 import type { Partner } from './config.ts'
 import { creditsMaxOf } from './debt.ts'
 import { firstBooks, type Home, modeOf, type Shop } from './link.ts'
 import * as messages from './messages.ts'
-import { offeredItem } from './offers.ts'
+import { type Answer, statedSigner, isSignedBy, type Request, signAnswer } from './signatures.ts'
+import { readStatementPage } from './statement.ts'
 import { answerUpdate, answerRequests } from './trade/orders.ts'
 import { answerQuote } from './trade/quote.ts'
 import { answerReceipt } from './trade/receipts.ts'
-import { type Answer, statedSigner, isSignedBy, type Request, signAnswer } from './signatures.ts'
-import { readStatementPage } from './statement.ts'
 
 /** How old a request may be, and so how far the clocks of two marketplaces may be apart. */
 const AGE_MAX_MS = 300_000
@@ -255,4 +262,20 @@ async function answerInquiry(call: PartnerCall): Promise<z.output<typeof message
     : books.read('getTrade', wanted, call.deadline))
   const { state = 'released' } = trade ?? {}
   return { outcome: state === 'asked' || state === 'held' ? 'open' : state }
+}
+
+/** What partners are told of an item that the feed shows. */
+function offeredItem(shown: ShownItem): OfferChange['item'] {
+  const { category, condition, quantity, picture, listing, options = [] } = shown
+  return {
+    category,
+    condition,
+    quantity,
+    name: listing?.name ?? shown.name,
+    keywords: [...shown.keywords],
+    price: shown.price.amount,
+    details: detailsIn(shown, ({ isPrivate }) => !isPrivate),
+    pictures: (shown.pictures ?? (picture ? [picture] : [])).map(pictureHashIn),
+    listing: listing && { id: listing.id, options },
+  }
 }
