@@ -5,6 +5,7 @@
 import MailComposer from 'nodemailer/lib/mail-composer'
 import SMTPConnection from 'nodemailer/lib/smtp-connection'
 import { unlessAborted } from '../../platform/abort.ts'
+import { closing } from '../../platform/closing.ts'
 import type { SmtpServer } from './config.ts'
 import { verdictOn } from './refusals.ts'
 import type { Delivery, Letter } from './sender/ports.ts'
@@ -50,13 +51,9 @@ export class Smtp {
 
   /** Connects and logs in, but sends nothing. False: the server offers no login. */
   async logIn(): Promise<boolean> {
-    const connection = this.#newConnection()
-    try {
-      await this.#greet(connection)
-      return connection.allowsAuth
-    } finally {
-      connection.close()
-    }
+    using connection = closing(this.#newConnection())
+    await this.#greet(connection)
+    return connection.allowsAuth
   }
 
   /** Ends the connections that are idle. */

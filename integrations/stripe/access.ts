@@ -1,6 +1,7 @@
 /** Finds out whether Stripe takes the key, and lets it read what Agora reads. It changes nothing. */
 import type Stripe from 'stripe'
 import { AppError } from '../../common/errors.ts'
+import { closing } from '../../platform/closing.ts'
 import { connect, StripeFailure, type StripeOptions } from './api.ts'
 import { disputeEvents } from './disputes.ts'
 
@@ -24,11 +25,12 @@ export type Resource = keyof typeof reads
 export type Access = { readonly forbidden: readonly Resource[] } | { readonly failure: AppError }
 
 export async function accessOf(options: StripeOptions): Promise<Access> {
-  const { until, close } = connect(options)
+  using connection = closing(connect(options))
   const forbidden: Resource[] = []
   try {
     for (const [resource, read] of Object.entries(reads) as [Resource, Read][]) {
-      await until(undefined)
+      await connection
+        .until(undefined)
         .call(resource, read)
         .catch((error: unknown) => {
           if (!(error instanceof StripeFailure && error.status === 403)) throw error
@@ -39,7 +41,5 @@ export async function accessOf(options: StripeOptions): Promise<Access> {
   } catch (failure) {
     if (failure instanceof AppError) return { failure }
     throw failure
-  } finally {
-    close()
   }
 }

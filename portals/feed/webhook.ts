@@ -7,6 +7,7 @@ import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { AxiosInstance } from 'axios'
 import type { Change } from '../../db-products/api.ts'
+import { closing } from '../../platform/closing.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
 import type { WebhookEndpoint } from '../config.ts'
 import type { OutletContext } from './claim.ts'
@@ -51,17 +52,13 @@ function goneMarkOf({ secrets }: WebhookEndpoint): string {
 
 async function postChanges(endpoint: WebhookEndpoint, outlet: OutletContext): Promise<void> {
   const { feeds, claim, signal, onProblem } = outlet
-  const { http, close } = createHttpClient({ anyStatus: true })
-  const post = (body: string) => postUntilTaken(http, endpoint, body, outlet)
+  using client = closing(createHttpClient({ anyStatus: true }))
+  const post = (body: string) => postUntilTaken(client.http, endpoint, body, outlet)
   const from = { cursor: claim.cursor, signal, onProblem }
-  try {
-    for await (const batch of followEverything(feeds, from)) {
-      if (claim.cursor === '') await post(bodyOf('feed.reset', [], feeds))
-      for (const part of partsOf(batch.changes)) await post(bodyOf('feed.changes', part, feeds))
-      claim.cursor = batch.cursor
-    }
-  } finally {
-    close()
+  for await (const batch of followEverything(feeds, from)) {
+    if (claim.cursor === '') await post(bodyOf('feed.reset', [], feeds))
+    for (const part of partsOf(batch.changes)) await post(bodyOf('feed.changes', part, feeds))
+    claim.cursor = batch.cursor
   }
 }
 

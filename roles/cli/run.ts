@@ -1,6 +1,7 @@
 /** Runs one command, or a prompt for the same commands. */
 import { join } from 'node:path'
 import { impliedDecimals } from '../../common/money.ts'
+import { closing } from '../../platform/closing.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { HistoryFile } from '../../platform/terminal/history-file.ts'
 import { progress } from '../../platform/terminal/progress.ts'
@@ -59,12 +60,8 @@ export async function runCommandLine<Client extends AccountClient<unknown>>(
   environment: CliEnvironment,
   words: readonly string[],
 ): Promise<ExitCode> {
-  const runner = new Runner(definition, environment)
-  try {
-    return await runner.run(words)
-  } finally {
-    runner.close()
-  }
+  using runner = closing(new Runner(definition, environment))
+  return await runner.run(words)
 }
 
 class Runner<Client extends AccountClient<unknown>> {

@@ -6,6 +6,7 @@ import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { impliedDecimals } from '../../common/money.ts'
 import { createProductsClient, eachGroup, type GroupsOptions } from '../../db-products/api.ts'
+import { closingAll } from '../../platform/closing.ts'
 import { type CurrencyConfig, decimalsProblem } from '../../platform/currency-config.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 
@@ -25,17 +26,13 @@ export async function requireStoredDecimals(config: CurrencyConfig, options: Opt
 
 /** Any replica of any products group knows what the data was made with, also without a majority. */
 async function askUntilAnswered(options: Options): Promise<Partial<CurrencyConfig>> {
-  const clients = eachGroup(options).map(createProductsClient)
-  try {
-    for (let attempts = 1; ; attempts += 1) {
-      const deadline = { atUnixMs: Date.now() + TIMEOUT_MS }
-      const calls = clients.map((client) => client.getStatus({}, { deadline }))
-      const reply = await Promise.any(calls).catch(() => undefined)
-      if (reply !== undefined) return JSON.parse(reply.json).madeWith
-      if (attempts === 3) options.logger.warn('waiting for a products replica to tell the decimals')
-      await sleep(PAUSE_MS)
-    }
-  } finally {
-    for (const client of clients) client.close()
+  using clients = closingAll(eachGroup(options).map(createProductsClient))
+  for (let attempts = 1; ; attempts += 1) {
+    const deadline = { atUnixMs: Date.now() + TIMEOUT_MS }
+    const calls = clients.map((client) => client.getStatus({}, { deadline }))
+    const reply = await Promise.any(calls).catch(() => undefined)
+    if (reply !== undefined) return JSON.parse(reply.json).madeWith
+    if (attempts === 3) options.logger.warn('waiting for a products replica to tell the decimals')
+    await sleep(PAUSE_MS)
   }
 }
