@@ -86,9 +86,7 @@ export function rememberMade<What, Made>(
   return (clusterSecret, what) => {
     if (secret !== clusterSecret) made.clear()
     secret = clusterSecret
-    const result = made.get(what) ?? make(clusterSecret, what)
-    made.set(what, result)
-    return result
+    return made.getOrInsertComputed(what, () => make(clusterSecret, what))
   }
 }
 

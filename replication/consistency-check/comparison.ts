@@ -149,8 +149,7 @@ function differingTables(reports: readonly StateReport[]): string[] {
   const differing = new Set<string>()
   const firstOf = new Map<string, StateReport>()
   for (const report of reports) {
-    const first = firstOf.get(report.shape) ?? report
-    firstOf.set(report.shape, first)
+    const first = firstOf.getOrInsert(report.shape, report)
     for (const table of Object.keys({ ...first.hashes, ...report.hashes })) {
       if (first.hashes[table] !== report.hashes[table]) differing.add(table)
     }

@@ -24,9 +24,7 @@ export function keyOf(
 
 /** Checks the session once for a request, however many ask for it. */
 export function sessionOf({ request, deadline }: Call, sessions: Sessions): Promise<Session> {
-  const session = checkedSessions.get(request) ?? sessions.check(request, deadline)
-  checkedSessions.set(request, session)
-  return session
+  return checkedSessions.getOrInsertComputed(request, () => sessions.check(request, deadline))
 }
 
 export type BegunWrite = {

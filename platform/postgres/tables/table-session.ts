@@ -310,8 +310,7 @@ const namesOf = new WeakMap<Client, Map<string, string>>()
 
 /** Named statements are parsed and planned once per connection. */
 function preparedName(client: Client, text: string): { name: string } | undefined {
-  const names = namesOf.get(client) ?? new Map<string, string>()
-  namesOf.set(client, names)
+  const names = namesOf.getOrInsertComputed(client, () => new Map())
   const present = names.get(text)
   if (present !== undefined) return { name: present }
   // With too many different statements, the others are parsed each time.

@@ -38,8 +38,7 @@ export function keyText(table: AnyTable, row: object): string {
 }
 
 export function selectByKeys(table: AnyTable, keys: readonly AnyRow[]): Statement {
-  const text = selectTexts.get(table) ?? selectText(table)
-  selectTexts.set(table, text)
+  const text = selectTexts.getOrInsertComputed(table, selectText)
   return { text, values: keyArrays(table, keys) }
 }
 
@@ -83,9 +82,7 @@ const writeTextsMax = 1_024
 const tableNumbers = new Map<AnyTable, number>()
 
 function numberOf(table: AnyTable): number {
-  const number = tableNumbers.get(table) ?? tableNumbers.size
-  tableNumbers.set(table, number)
-  return number
+  return tableNumbers.getOrInsert(table, tableNumbers.size)
 }
 
 function writeTextOf(
@@ -99,8 +96,7 @@ function writeTextOf(
     shape += ` ${numberOf(table)}${put.length > 0 ? '+' : ''}${removed.length > 0 ? '-' : ''}`
     for (const column of kept) shape += `=${column}`
   }
-  const known = writeTexts.get(last.text) ?? new Map<string, string>()
-  writeTexts.set(last.text, known)
+  const known = writeTexts.getOrInsertComputed(last.text, () => new Map())
   const text = known.get(shape) ?? writeText(changes, last, guesses)
   if (known.size < writeTextsMax) known.set(shape, text)
   return text

@@ -45,8 +45,7 @@ const followers = new Map<string, Follower>()
 export function watchMembers(group: WatchedGroup, onChange: Listener): MemberWatch {
   const { groupName, dataDir, secret, configured } = group
   const key = JSON.stringify([groupName, dataDir, secret, configured.map(formatMember)])
-  const follower = followers.get(key) ?? new Follower(group)
-  followers.set(key, follower)
+  const follower = followers.getOrInsertComputed(key, () => new Follower(group))
   follower.listeners.add(onChange)
   queueMicrotask(() => {
     if (follower.seats !== undefined && follower.listeners.has(onChange)) onChange(follower.seats)

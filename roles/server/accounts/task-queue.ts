@@ -69,8 +69,7 @@ export class KeyedQueues {
   readonly #queues = new Map<string, TaskQueue>()
 
   async run<T>(key: string, task: () => Promise<T>): Promise<T> {
-    const queue = this.#queues.get(key) ?? new TaskQueue(1)
-    this.#queues.set(key, queue)
+    const queue = this.#queues.getOrInsertComputed(key, () => new TaskQueue(1))
     try {
       return await queue.run(task)
     } finally {

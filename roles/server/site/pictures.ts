@@ -103,8 +103,7 @@ export async function sendPicture(
   { viewer, findOriginal, confirm }: Source,
 ): Promise<void> {
   const side = sideAskedFor(request)
-  const thumbnails = thumbnailsOfApps.get(request.app) ?? new Thumbnails()
-  thumbnailsOfApps.set(request.app, thumbnails)
+  const thumbnails = thumbnailsOfApps.getOrInsertComputed(request.app, () => new Thumbnails())
   const { picture, isSubstitute } =
     side === undefined
       ? { picture: await findOriginal(), isSubstitute: false }
