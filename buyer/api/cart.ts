@@ -19,30 +19,29 @@ export function cartMethods(api: ApiClient) {
     cart: (): Promise<CartBody> => call('GET /v1/cart'),
     /** OUT_OF_STOCK when the line would have more units than are for sale. */
     addToCart: (itemId: string, quantity: number, options?: WriteOptions): Promise<CartBody> =>
-      call('POST /v1/cart/items', { body: { itemId, quantity }, ...options }),
+      call('POST /v1/cart/items', { itemId, quantity }, options),
     /** Without a quantity it removes the whole line. NOT_IN_CART. */
     removeFromCart: (
       itemId: string,
       quantity?: number,
       options?: WriteOptions,
     ): Promise<CartBody> =>
-      call('DELETE /v1/cart/items/{id}', {
-        params: { id: itemId },
-        query: { quantity },
-        ...options,
-      }),
-    clearCart: (options?: WriteOptions): Promise<CartBody> => call('DELETE /v1/cart', options),
-    saveCart: (options?: WriteOptions): Promise<CartBody> => call('POST /v1/cart/save', options),
+      call('DELETE /v1/cart/items/{id}', itemId, undefined, { query: { quantity }, ...options }),
+    clearCart: (options?: WriteOptions): Promise<CartBody> =>
+      call('DELETE /v1/cart', undefined, options),
+    saveCart: (options?: WriteOptions): Promise<CartBody> =>
+      call('POST /v1/cart/save', undefined, options),
     /** Saves this session's changes, and takes over those that other sessions have saved. */
-    mergeCart: (options?: WriteOptions): Promise<CartBody> => call('POST /v1/cart/merge', options),
+    mergeCart: (options?: WriteOptions): Promise<CartBody> =>
+      call('POST /v1/cart/merge', undefined, options),
     /** A seller who does not deliver there is named in `problems`. */
     setDelivery: (body: DeliveryRequest, options?: WriteOptions): Promise<CartBody> =>
-      call('PUT /v1/cart/delivery', { body, ...options }),
+      call('PUT /v1/cart/delivery', body, options),
     clearDelivery: (options?: WriteOptions): Promise<CartBody> =>
-      call('DELETE /v1/cart/delivery', options),
+      call('DELETE /v1/cart/delivery', undefined, options),
     /** Accepts the current prices and postage of the seen cart. CART_CHANGED when it has others now. */
     acceptPrices: ({ pricesVersion }: SeenCart, options?: WriteOptions): Promise<CartBody> =>
-      call('POST /v1/cart/prices', { body: { pricesVersion }, ...options }),
+      call('POST /v1/cart/prices', { pricesVersion }, options),
   }
 }
 

@@ -20,30 +20,30 @@ export function catalogMethods(api: ApiClient) {
   const { call } = typedCalls<typeof search | typeof catalog>(api)
   return {
     search: ({ keywords, ...query }: SearchQuery = {}, options?: ReadOptions): Promise<Found> =>
-      call('GET /v1/items', { query: { ...query, keyword: keywords }, ...options }),
+      call('GET /v1/items', { ...query, keyword: keywords }, options),
     /** What has sold most lately. */
     bestsellers: async (query?: PageQuery, options?: ReadOptions): Promise<readonly ItemBody[]> =>
-      (await call('GET /v1/bestsellers', { query, ...options })).items,
+      (await call('GET /v1/bestsellers', query, options)).items,
     /** New listings of several shops. */
     newArrivals: async (
       query?: PageQuery,
       options?: ReadOptions,
     ): Promise<readonly FoundItemBody[]> =>
-      (await call('GET /v1/new-arrivals', { query, ...options })).items,
+      (await call('GET /v1/new-arrivals', query, options)).items,
     /** Up to three other items that most buyers have bought with these. */
     boughtTogether: async (
       itemIds: readonly string[],
       options?: ReadOptions,
     ): Promise<readonly ItemBody[]> =>
-      (await call('GET /v1/bought-together', { query: { item: itemIds }, ...options })).items,
+      (await call('GET /v1/bought-together', { item: itemIds }, options)).items,
     /** ITEM_NOT_FOUND */
     getItem: (id: string, options?: ReadOptions): Promise<ItemBody> =>
-      call('GET /v1/items/{id}', { params: { id }, ...options }),
+      call('GET /v1/items/{id}', id, undefined, options),
     /** ACCOUNT_NOT_FOUND */
     sellerRating: (id: number, options?: ReadOptions): Promise<SellerRatingBody> =>
-      call('GET /v1/sellers/{id}/rating', { params: { id }, ...options }),
+      call('GET /v1/sellers/{id}/rating', id, undefined, options),
     /** With the stores at which buyers can collect. */
     sellerShipping: (id: number, options?: ReadOptions): Promise<ShippingTermsBody> =>
-      call('GET /v1/sellers/{id}/shipping', { params: { id }, ...options }),
+      call('GET /v1/sellers/{id}/shipping', id, undefined, options),
   }
 }

@@ -18,28 +18,26 @@ export function buyerOrderMethods(api: ApiClient) {
     ...orderMethods(api),
     /** ORDER_NOT_FOUND, NOT_RETURNABLE */
     requestReturn: (id: number, body: ReturnRequest, options?: WriteOptions): Promise<OrderBody> =>
-      call('POST /v1/orders/{id}/returns', { params: { id }, body, ...options }),
+      call('POST /v1/orders/{id}/returns', id, body, options),
     /** Without `lines`: all that is not exempt. ORDER_NOT_FOUND, NOT_RETURNABLE, QUANTITY_LIMIT */
     withdrawFromOrder: (
       id: number,
       body: BodyOf<typeof orders.withdrawFromOrder> = {},
       options?: WriteOptions,
-    ): Promise<OrderBody> =>
-      call('POST /v1/orders/{id}/withdrawals', { params: { id }, body, ...options }),
+    ): Promise<OrderBody> => call('POST /v1/orders/{id}/withdrawals', id, body, options),
     /** ORDER_NOT_FOUND, NOT_RETURNABLE */
     changeReturn(
       { orderId, number }: { readonly orderId: number; readonly number: number },
       body: BodyOf<typeof orders.changeReturn>,
       options?: WriteOptions,
     ): Promise<OrderBody> {
-      const params = { id: orderId, number }
-      return call('PATCH /v1/orders/{id}/returns/{number}', { params, body, ...options })
+      return call('PATCH /v1/orders/{id}/returns/{number}', orderId, number, body, options)
     },
     /** The one that was chosen last comes first. */
     addresses: async (): Promise<readonly RememberedAddressBody[]> =>
       (await call('GET /v1/addresses')).items,
     /** Also from the orders that have it. ADDRESS_NOT_FOUND, ADDRESS_IN_USE. */
     eraseAddress: (id: string, options?: WriteOptions): Promise<void> =>
-      call('DELETE /v1/addresses/{id}', { params: { id }, ...options }),
+      call('DELETE /v1/addresses/{id}', id, undefined, options),
   }
 }

@@ -69,14 +69,13 @@ export function purchaseMethods(api: ApiClient) {
     ): Promise<PurchaseBody> => startPurchase(api, seen, card, options),
     /** Newest first. */
     listPurchases: (query?: PageQuery): Promise<PageBody<PurchaseBody>> =>
-      call('GET /v1/purchases', { query }),
+      call('GET /v1/purchases', query),
     /** PURCHASE_NOT_FOUND */
     getPurchase: (purchaseId: string): Promise<PurchaseBody> =>
-      call('GET /v1/purchases/{id}', { params: { id: purchaseId } }),
+      call('GET /v1/purchases/{id}', purchaseId),
     /** Gives up a purchase that is `unpaid`. PURCHASE_NOT_FOUND, ILLEGAL_TRANSITION */
     cancelPurchase: (purchaseId: string, options?: WriteOptions): Promise<PurchaseBody> =>
-      call('POST /v1/purchases/{id}/cancellation', {
-        params: { id: purchaseId },
+      call('POST /v1/purchases/{id}/cancellation', purchaseId, undefined, {
         attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
         idempotencyKey: options?.idempotencyKey,
       }),
@@ -89,9 +88,10 @@ async function startPurchase(
   card: GivenCard,
   options: StartOptions = {},
 ): Promise<PurchaseBody> {
-  const { inAdditionTo = [], note, notes = [], email, collector } = options
-  return await typedCalls<typeof buy | typeof purchases>(api).call('POST /v1/purchases', {
-    body: {
+  const { inAdditionTo = [], note, notes = [], email, collector, idempotencyKey } = options
+  return await typedCalls<typeof buy | typeof purchases>(api).call(
+    'POST /v1/purchases',
+    {
       ...(card === 'at pickup' ? { payAtPickup: true } : { card }),
       cartVersion,
       ...(inAdditionTo.length > 0 && { inAdditionTo }),
@@ -100,10 +100,8 @@ async function startPurchase(
       ...(email && { email }),
       ...(collector && { collector }),
     },
-    attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
-    lineMs: LINE_WAIT_MAX_MS,
-    idempotencyKey: options.idempotencyKey,
-  })
+    { attemptTimeoutMs: PURCHASE_TIMEOUT_MS, lineMs: LINE_WAIT_MAX_MS, idempotencyKey },
+  )
 }
 
 /** Polls a purchase until it is settled. If it fails, throws the problem that says why. */
@@ -114,12 +112,7 @@ async function finishedPurchase(
 ): Promise<PurchaseBody> {
   const { id: purchaseId } = started
   const { call } = typedCalls<typeof buy | typeof purchases>(api)
-  const request = {
-    params: { id: purchaseId },
-    headers: WAIT,
-    attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
-    isPatient: true,
-  }
+  const patient = { headers: WAIT, attemptTimeoutMs: PURCHASE_TIMEOUT_MS, isPatient: true }
   let giveUpAtMs = Date.now() + FINISHED_WITHIN_MS
   const stillOpen = { purchaseId, mayTakeEffect: true }
   let purchase = started
@@ -145,7 +138,8 @@ async function finishedPurchase(
       throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, ...stillOpen })
     }
     if (purchase !== started) await sleep(POLL_MS)
-    purchase = await call('GET /v1/purchases/{id}', request).catch((error) => {
+    const asked = call('GET /v1/purchases/{id}', purchaseId, undefined, patient)
+    purchase = await asked.catch((error) => {
       if (!isPaused(error)) throw error instanceof ApiProblem ? inDoubt(error) : error
       const detail = `Purchase ${purchaseId} goes on when the outage is over. Look it up again later.`
       throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, ...stillOpen })

@@ -21,10 +21,10 @@ export function reportMethods(api: ApiClient): ReportClient {
   const { call } = typedCalls<typeof operations>(api)
   return {
     async reportItem(id, reason, options) {
-      await call('POST /v1/items/{id}/reports', { params: { id }, body: { reason }, ...options })
+      await call('POST /v1/items/{id}/reports', id, { reason }, options)
     },
     async reportItemAsGuest(id, body, options) {
-      await call('POST /v1/items/{id}/guest-reports', { params: { id }, body, ...options })
+      await call('POST /v1/items/{id}/guest-reports', id, body, options)
     },
   }
 }

@@ -19,7 +19,7 @@ export function shopMethods(api: ApiClient) {
   return {
     /** ACCOUNT_NOT_FOUND, also if the seller is suspended, not approved yet or deleted. */
     shop: (id: number, options?: ReadOptions): Promise<ShopBody> =>
-      call('GET /v1/shops/{id}', { params: { id }, ...options }),
+      call('GET /v1/shops/{id}', id, undefined, options),
     /** Without a query: the directory, by name. */
     async shops(
       { ids, keyword, ...page }: ShopsQuery = {},
@@ -29,7 +29,7 @@ export function shopMethods(api: ApiClient) {
       if (ids?.length === 0) return { items: [], next: null }
       const words = keyword === undefined ? undefined : [keyword]
       const query = { ...page, keyword: words, id: ids }
-      return await call('GET /v1/shops', { query, ...options })
+      return await call('GET /v1/shops', query, options)
     },
   }
 }

@@ -13,9 +13,9 @@ export function voteMethods(api: ApiClient) {
   return {
     /** NOT_PURCHASED, ALREADY_VOTED, ITEM_NOT_FOUND, ACCOUNT_RESTRICTED. */
     giveFeedback: (itemId: string, vote: Vote, options?: WriteOptions): Promise<ItemBody> =>
-      call('POST /v1/items/{id}/feedback', { params: { id: itemId }, body: { vote }, ...options }),
+      call('POST /v1/items/{id}/feedback', itemId, { vote }, options),
     /** Null until the buyer has voted. NOT_PURCHASED. */
     ownVote: async (itemId: string): Promise<Vote | null> =>
-      (await call('GET /v1/items/{id}/feedback', { params: { id: itemId } })).vote,
+      (await call('GET /v1/items/{id}/feedback', itemId)).vote,
   }
 }

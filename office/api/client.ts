@@ -1,6 +1,6 @@
 /**
  * The client of the office. It also runs in a browser, so it takes only the types of the
- * declarations: `call('POST /v1/items/{id}/hide', { params: { id }, body })`.
+ * declarations: `call('POST /v1/items/{id}/hide', item.id, { reason })`.
  */
 import type { BodyOf } from '../../platform/http/operation.ts'
 import { DOWNLOAD_MAX_MS } from '../../roles/api/request.ts'
@@ -12,8 +12,14 @@ import { wholeStatement } from '../../seller/api/statement.ts'
 import type { Operations } from '../operations.ts'
 import type { OperatorSessionBody } from './marketplace-bodies.ts'
 
-/** The options of a call that hashes a password, takes many steps, or waits for a partner or Stripe. */
+/** The options of a read that takes many steps, or waits for a partner or Stripe. */
 export const slow = { attemptTimeoutMs: 20_000 } as const
+
+/**
+ * Each write has as long, because many hash a password or take many steps. None waits for an
+ * upgrade: the operator is told instead.
+ */
+const ofWrites = { ...slow, waitsForUpgrade: false } as const
 
 /** The options of a call that answers with a CSV file. Give its answer to `wholeCsv`. */
 export const csv = {
@@ -42,9 +48,8 @@ export type OfficeClient = Pick<TypedCalls<Operations>, 'call'> & {
 export function createOfficeClient(options: ClientOptions): OfficeClient {
   const api = createApiClient(options)
   const { call } = typedCalls<Operations>({
-    // A write does not wait for an upgrade: the operator is told instead.
     request: (request) =>
-      api.request(request.method === 'get' ? request : { waitsForUpgrade: false, ...request }),
+      api.request(request.method === 'get' ? request : { ...ofWrites, ...request }),
   })
   return {
     call,
@@ -58,7 +63,7 @@ export function createOfficeClient(options: ClientOptions): OfficeClient {
       return api.server
     },
     async login(body) {
-      const session = await call('POST /v1/sessions', { ...slow, body })
+      const session = await call('POST /v1/sessions', body)
       api.token = session.token
       return session
     },

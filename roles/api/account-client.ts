@@ -73,10 +73,10 @@ export function createAccountClient<Account>(api: ApiClient) {
     },
     /** USERNAME_TAKEN, RATE_LIMITED. */
     createAccount: (body: AccountRequest, options?: WriteOptions): Promise<Account> =>
-      call('POST /v1/accounts', { ...slow, body, ...options }) as Promise<Account>,
+      call('POST /v1/accounts', body, { ...slow, ...options }) as Promise<Account>,
     /** BAD_CREDENTIALS, RATE_LIMITED. */
     async login(body: SessionRequest): Promise<SessionBody> {
-      const session = await call('POST /v1/sessions', { ...slow, body })
+      const session = await call('POST /v1/sessions', body, slow)
       api.token = session.token
       return session
     },
@@ -84,10 +84,10 @@ export function createAccountClient<Account>(api: ApiClient) {
     askForCode: (
       body: BodyOf<typeof emailCodes.askForCode>,
       options?: WriteOptions,
-    ): Promise<EmailCodeBody> => call('POST /v1/email-codes', { ...slow, body, ...options }),
+    ): Promise<EmailCodeBody> => call('POST /v1/email-codes', body, { ...slow, ...options }),
     /** Creates the account if nobody has confirmed the address. WRONG_CODE, CODE_EXPIRED. */
     async loginWithCode(body: CodeLoginRequest, options?: WriteOptions): Promise<SessionBody> {
-      const session = await call('POST /v1/sessions/by-code', { body, ...options })
+      const session = await call('POST /v1/sessions/by-code', body, options)
       api.token = session.token
       return session
     },
@@ -107,56 +107,58 @@ export function createAccountClient<Account>(api: ApiClient) {
     changePassword: (
       body: BodyOf<typeof sessions.changePassword>,
       options?: WriteOptions,
-    ): Promise<SessionsEndedBody> => call('POST /v1/me/password', { ...slow, body, ...options }),
+    ): Promise<SessionsEndedBody> => call('POST /v1/me/password', body, { ...slow, ...options }),
     /** Newest first. */
     listSessions: (query?: PageQuery): Promise<PageBody<ListedSessionBody>> =>
-      call('GET /v1/sessions', { query }),
+      call('GET /v1/sessions', query),
     /** SESSION_NOT_FOUND */
     async endSession(id: string, options?: WriteOptions): Promise<void> {
-      await call('DELETE /v1/sessions/{id}', { params: { id }, ...options })
+      await call('DELETE /v1/sessions/{id}', id, undefined, options)
     },
     endOtherSessions: (options?: WriteOptions): Promise<SessionsEndedBody> =>
-      call('DELETE /v1/sessions/others', options),
+      call('DELETE /v1/sessions/others', undefined, options),
     email: (): Promise<EmailBody> => call('GET /v1/me/email'),
     /** Sends a link to the address, which is pending until then. WRONG_PASSWORD, RATE_LIMITED. */
     async setEmail(body: EmailRequest, options?: WriteOptions): Promise<void> {
-      await call('PUT /v1/me/email', { ...slow, body, ...options })
+      await call('PUT /v1/me/email', body, { ...slow, ...options })
     },
     /** Removes the confirmed and the pending address. WRONG_PASSWORD, RATE_LIMITED. */
     async removeEmail(
       body: BodyOf<typeof email.removeEmail>,
       options?: WriteOptions,
     ): Promise<void> {
-      await call('DELETE /v1/me/email', { ...slow, body, ...options })
+      await call('DELETE /v1/me/email', body, { ...slow, ...options })
     },
     /** Only for buyers. LINK_INVALID, WRONG_CODE, CODE_EXPIRED. */
     async confirmOwnEmail(
       body: BodyOf<typeof emailCodes.confirmOwnEmail>,
       options?: WriteOptions,
     ): Promise<void> {
-      await call('POST /v1/me/email/confirmation', { body, ...options })
+      await call('POST /v1/me/email/confirmation', body, options)
     },
     /** `token` follows `#token=` in the link. LINK_INVALID, WRONG_PASSWORD, RATE_LIMITED. */
     async confirmEmail(
       body: BodyOf<typeof links.confirmEmail>,
       options?: WriteOptions,
     ): Promise<void> {
-      await call('POST /v1/email-confirmations', { ...slow, body, ...options })
+      await call('POST /v1/email-confirmations', body, { ...slow, ...options })
     },
     /** Needs no session. Also succeeds if there is no such account. RATE_LIMITED. */
     async askForPasswordReset(
       body: BodyOf<typeof links.askForPasswordReset>,
       options?: WriteOptions,
     ): Promise<void> {
-      await call('POST /v1/password-resets', { body, ...options })
+      await call('POST /v1/password-resets', body, options)
     },
     /** Needs no session, and ends all sessions of the account. LINK_INVALID, CARD_DIGITS_REQUIRED. */
     async resetPassword(body: ResetRequest, options?: WriteOptions): Promise<void> {
-      await call('POST /v1/password-resets/complete', { ...slow, body, ...options })
+      await call('POST /v1/password-resets/complete', body, { ...slow, ...options })
     },
     /** All that the marketplace keeps about the account. RATE_LIMITED during another download. */
     downloadData: (): Promise<AccountDataBody<Account>> =>
-      call('GET /v1/me/data', { lineMs: DOWNLOAD_MAX_MS }) as Promise<AccountDataBody<Account>>,
+      call('GET /v1/me/data', undefined, { lineMs: DOWNLOAD_MAX_MS }) as Promise<
+        AccountDataBody<Account>
+      >,
     /**
      * Final. The account is erased once nothing is open, which ends its sessions. WRONG_PASSWORD,
      * RATE_LIMITED.
@@ -164,10 +166,10 @@ export function createAccountClient<Account>(api: ApiClient) {
     deleteAccount: (
       body: BodyOf<typeof deletion.deleteAccount>,
       options?: WriteOptions,
-    ): Promise<DeletionBody> => call('POST /v1/me/deletion', { ...slow, body, ...options }),
+    ): Promise<DeletionBody> => call('POST /v1/me/deletion', body, { ...slow, ...options }),
     /** Those that have a name. */
     categories: async (options?: ReadOptions): Promise<readonly CategoryBody[]> =>
-      (await call('GET /v1/categories', options)).items,
+      (await call('GET /v1/categories', undefined, options)).items,
     /** `next` comes from the page before. `options` are for the pages of a search. */
     nextPage: <Entry>(next: string, options?: ReadOptions): Promise<PageBody<Entry>> =>
       api.get(next, {}, options),

@@ -17,9 +17,9 @@ export type MarketplaceClient = {
 export function marketplaceMethods(api: ApiClient): MarketplaceClient {
   const { call } = typedCalls<typeof marketplace | typeof outages>(api)
   return {
-    marketplace: (options) => call('GET /v1/marketplace', options),
+    marketplace: (options) => call('GET /v1/marketplace', undefined, options),
     legalPage: (slug, options) =>
-      call('GET /v1/marketplace/pages/{slug}', { params: { slug }, ...options }),
+      call('GET /v1/marketplace/pages/{slug}', slug, undefined, options),
     outages: async () => (await call('GET /v1/outages')).groups,
   }
 }

@@ -40,18 +40,17 @@ export function orderMethods(api: ApiClient) {
   return {
     /** Newest first. */
     listOrders: (query: OrderQuery = {}): Promise<PageBody<OrderBody>> =>
-      call('GET /v1/orders', { query }),
+      call('GET /v1/orders', query),
     /** ORDER_NOT_FOUND */
-    getOrder: (id: number): Promise<OrderBody> => call('GET /v1/orders/{id}', { params: { id } }),
+    getOrder: (id: number): Promise<OrderBody> => call('GET /v1/orders/{id}', id),
     /** ORDER_NOT_FOUND, RECEIPT_NOT_FOUND; for the order of a partner, PARTNER_UNAVAILABLE. */
     receipt: (id: number): Promise<OrderReceiptBody> =>
-      wholeReceipt((query) => call('GET /v1/orders/{id}/receipt', { params: { id }, query })),
+      wholeReceipt((query) => call('GET /v1/orders/{id}/receipt', id, query)),
     /** The refund follows within seconds. It may only be `requested`. ORDER_NOT_OPEN. */
     cancelOrder: (
       id: number,
       body: CancellationRequest = {},
       options?: WriteOptions,
-    ): Promise<OrderBody> =>
-      call('POST /v1/orders/{id}/cancellation', { params: { id }, body, ...options }),
+    ): Promise<OrderBody> => call('POST /v1/orders/{id}/cancellation', id, body, options),
   }
 }

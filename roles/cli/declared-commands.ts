@@ -6,6 +6,7 @@ import type { Command } from 'commander'
 import type { ZodObject } from 'zod'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { type AccountClient, callsOf } from '../api/account-client.ts'
+import { namesInPath } from '../api/typed-calls.ts'
 import {
   type CommandReads,
   type Declaration,
@@ -16,6 +17,8 @@ import { addInputs, type Inputs } from './flags-from-shape.ts'
 import { printResult } from './output.ts'
 
 type Client = AccountClient<unknown> & CommandReads
+
+type UntypedCalls = { call(route: string, ...input: unknown[]): Promise<unknown> }
 
 type Fields = Record<string, unknown>
 
@@ -69,6 +72,8 @@ function send(operation: Declaration<unknown>, typed: Fields, client: Client): P
     part,
     Object.fromEntries(Object.entries(typed).filter(([name]) => name in shape)),
   ])
-  const call = callsOf(client).call as (route: string, input: object) => Promise<unknown>
-  return call(`${operation.method} ${operation.path}`, Object.fromEntries(parts))
+  const { query, body } = Object.fromEntries(parts)
+  const pathValues = namesInPath(operation.path).map((name) => typed[name])
+  const { call } = callsOf(client) as unknown as UntypedCalls
+  return call(`${operation.method} ${operation.path}`, ...pathValues, body, { query })
 }

@@ -15,6 +15,6 @@ export function changeMethods(api: ApiClient) {
   return {
     /** Without a cursor, the present state first. CURSOR_EXPIRED: begin again without one. */
     listChanges: ({ wait = false, ...query }: ChangesQuery = {}): Promise<ChangePageBody> =>
-      call('GET /v1/changes', { query: { ...query, wait: `${wait}` }, isPatient: wait }),
+      call('GET /v1/changes', { ...query, wait: `${wait}` }, { isPatient: wait }),
   }
 }

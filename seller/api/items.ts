@@ -30,35 +30,33 @@ async function versioned(asking: Promise<ApiAnswer<ItemBody>>): Promise<ItemVers
   return { item: body, etag: headers.etag ?? '' }
 }
 
-/** What each edit of an item sends, besides its body. */
-function editOf(id: string, { idempotencyKey, ifMatch }: EditOptions = {}) {
+/** The options of each edit of an item. */
+function editOf({ idempotencyKey, ifMatch }: EditOptions = {}) {
   const condition = ifMatch !== undefined && { headers: { 'if-match': ifMatch } }
-  return { params: { id }, idempotencyKey, ...condition }
+  return { idempotencyKey, ...condition }
 }
 
-const uploadOf = (base64: string) => ({ body: { base64: stripBase64(base64) } })
+const uploadOf = (base64: string) => ({ base64: stripBase64(base64) })
 
 export function itemMethods(api: ApiClient) {
   const { call, request } = typedCalls<
     typeof items | typeof edits | typeof catalogue | typeof batches | typeof holiday
   >(api)
   const editItem = (itemId: string, edit: ItemEdit, options?: EditOptions): Promise<ItemVersion> =>
-    versioned(request('PATCH /v1/items/{id}', { ...editOf(itemId, options), body: edit }))
+    versioned(request('PATCH /v1/items/{id}', itemId, edit, editOf(options)))
   return {
     createItem: (item: ItemRequest, options?: WriteOptions): Promise<ItemVersion> =>
-      versioned(request('POST /v1/items', { body: item, ...options })),
+      versioned(request('POST /v1/items', item, options)),
     /** One result for each item. See batchLimits for how many. */
     createItems: async (
       items: readonly ItemRequest[],
       options?: WriteOptions,
-    ): Promise<BatchResult[]> =>
-      (await call('POST /v1/items/batch', { body: { items }, ...options })).results,
+    ): Promise<BatchResult[]> => (await call('POST /v1/items/batch', { items }, options)).results,
     /** ITEM_NOT_FOUND also for an item of another seller. */
     getItem: (itemId: string): Promise<ItemVersion> =>
-      versioned(request('GET /v1/items/{id}', { params: { id: itemId } })),
+      versioned(request('GET /v1/items/{id}', itemId)),
     /** Newest first, unless `sort` says otherwise. */
-    listItems: (query?: ItemsQuery): Promise<PageBody<ItemBody>> =>
-      call('GET /v1/items', { query }),
+    listItems: (query?: ItemsQuery): Promise<PageBody<ItemBody>> => call('GET /v1/items', query),
     /** The first page of all items in full, oldest first. */
     listCatalogue: (): Promise<PageBody<CatalogueItem>> => call('GET /v1/catalogue'),
     itemLimits: (): Promise<ItemLimits> => call('GET /v1/item-limits'),
@@ -66,14 +64,12 @@ export function itemMethods(api: ApiClient) {
     editItem,
     /** One result for each edit. See batchLimits for how many. */
     editItems: async (edits: readonly BatchEdit[], options?: WriteOptions): Promise<EditResult[]> =>
-      (await call('POST /v1/items/edits', { body: { edits }, ...options })).results,
+      (await call('POST /v1/items/edits', { edits }, options)).results,
     changePrice: (itemId: string, price: Money, options?: EditOptions): Promise<ItemVersion> =>
       editItem(itemId, { price }, options),
     /** TOO_FEW_UNITS or QUANTITY_LIMIT when there would be less than 0 or more than 10^6 units. */
     changeUnits: (itemId: string, change: number, options?: EditOptions): Promise<ItemVersion> =>
-      versioned(
-        request('POST /v1/items/{id}/units', { ...editOf(itemId, options), body: { change } }),
-      ),
+      versioned(request('POST /v1/items/{id}/units', itemId, { change }, editOf(options))),
     /**
      * Replaces the first picture. `base64`: the file, which is sent without its metadata.
      * Undefined: the item has none from now on.
@@ -83,28 +79,24 @@ export function itemMethods(api: ApiClient) {
       base64: string | undefined,
       options?: EditOptions,
     ): Promise<ItemVersion> {
-      const edit = editOf(itemId, options)
-      if (base64 === undefined) return versioned(request('DELETE /v1/items/{id}/picture', edit))
-      return versioned(request('PUT /v1/items/{id}/picture', { ...edit, ...uploadOf(base64) }))
+      const edit = editOf(options)
+      return base64 === undefined
+        ? versioned(request('DELETE /v1/items/{id}/picture', itemId, undefined, edit))
+        : versioned(request('PUT /v1/items/{id}/picture', itemId, uploadOf(base64), edit))
     },
     /** Sends it without its metadata. QUANTITY_LIMIT if it has eight, or the seller has no room. */
     addPicture: (itemId: string, base64: string, options?: EditOptions): Promise<ItemVersion> =>
-      versioned(
-        request('POST /v1/items/{id}/pictures', {
-          ...editOf(itemId, options),
-          ...uploadOf(base64),
-        }),
-      ),
+      versioned(request('POST /v1/items/{id}/pictures', itemId, uploadOf(base64), editOf(options))),
     /** Resolves with how many of them the seller had. See batchLimits for how many. */
     removeItems: async (itemIds: readonly string[], options?: WriteOptions): Promise<number> =>
-      (await call('POST /v1/items/removals', { body: { ids: itemIds }, ...options })).removed,
+      (await call('POST /v1/items/removals', { ids: itemIds }, options)).removed,
     /** Null: your shop is open. */
     holiday: async (): Promise<HolidayBody | null> => (await call('GET /v1/holiday')).holiday,
     /** Takes all your items off sale, or changes the note to buyers. */
     startHoliday: async (note: string, options?: WriteOptions): Promise<HolidayBody | null> =>
-      (await call('PUT /v1/holiday', { body: { note }, ...options })).holiday,
+      (await call('PUT /v1/holiday', { note }, options)).holiday,
     async endHoliday(options?: WriteOptions): Promise<void> {
-      await call('DELETE /v1/holiday', { ...options })
+      await call('DELETE /v1/holiday', undefined, options)
     },
   }
 }

@@ -23,42 +23,44 @@ export type BankAccountRequest = BodyOf<typeof moneyDetails.setBankAccount>
 /** `taxPercent`: from 0 to 100, with at most four decimals. */
 export type LegalDetailsRequest = BodyOf<typeof moneyDetails.setLegalDetails>
 
+const wholeFile = {
+  file: { type: 'text/csv', as: 'arraybuffer' },
+  lineMs: DOWNLOAD_MAX_MS,
+} as const
+const streamed = { file: { type: 'text/csv', as: 'stream' } } as const
+
 export function moneyMethods(api: ApiClient) {
   const { call } = typedCalls<typeof ledger | typeof moneyDetails>(api)
   return {
     balance: (): Promise<BalanceBody> => call('GET /v1/balance'),
     /** The last `days` days in UTC, oldest first. Default: 30. At most 366. */
     balanceDays: async (days?: number): Promise<readonly BalanceDayBody[]> =>
-      (await call('GET /v1/balance/days', { query: { days } })).days,
+      (await call('GET /v1/balance/days', { days })).days,
     /** Newest first. */
     listLedger: (query?: PageQuery): Promise<PageBody<LedgerEntryBody>> =>
-      call('GET /v1/ledger', { query }),
+      call('GET /v1/ledger', query),
     /** Newest first. */
     listPayouts: (query?: PageQuery): Promise<PageBody<SellerPayoutBody>> =>
-      call('GET /v1/payouts', { query }),
+      call('GET /v1/payouts', query),
     /** The whole CSV file for a month such as `2026-03`. RATE_LIMITED during another one. */
     async statement(month: string): Promise<string> {
-      const file = { type: 'text/csv', as: 'arraybuffer' } as const
-      const request = { params: { month }, file, lineMs: DOWNLOAD_MAX_MS }
-      return wholeStatement((await call('GET /v1/statements/{month}', request)) as ArrayBuffer)
+      const bytes = await call('GET /v1/statements/{month}', month, undefined, wholeFile)
+      return wholeStatement(bytes as ArrayBuffer)
     },
     /** The same in pieces, as fast as you take them. Throws if it breaks off. Only in Node. */
     async *streamStatement(month: string): AsyncGenerator<string> {
-      const file = { type: 'text/csv', as: 'stream' } as const
-      const stream = await call('GET /v1/statements/{month}', { params: { month }, file })
+      const stream = await call('GET /v1/statements/{month}', month, undefined, streamed)
       yield* readStatement(stream as ByteStream)
     },
     /** The whole CSV file of the lines that you have sold or refunded in a year, in UTC. */
     async yearlySales(year: number): Promise<string> {
-      const file = { type: 'text/csv', as: 'arraybuffer' } as const
-      const request = { params: { year: String(year) }, file, lineMs: DOWNLOAD_MAX_MS }
-      return wholeStatement((await call('GET /v1/yearly-sales/{year}', request)) as ArrayBuffer)
+      const bytes = await call('GET /v1/yearly-sales/{year}', String(year), undefined, wholeFile)
+      return wholeStatement(bytes as ArrayBuffer)
     },
     /** The same in pieces, like `streamStatement`. */
     async *streamYearlySales(year: number): AsyncGenerator<string> {
-      const file = { type: 'text/csv', as: 'stream' } as const
-      const request = { params: { year: String(year) }, file }
-      yield* readStatement((await call('GET /v1/yearly-sales/{year}', request)) as ByteStream)
+      const stream = await call('GET /v1/yearly-sales/{year}', String(year), undefined, streamed)
+      yield* readStatement(stream as ByteStream)
     },
     /** Null: you have entered none. */
     bankAccount: async (): Promise<BankAccountBody | null> =>
@@ -69,8 +71,8 @@ export function moneyMethods(api: ApiClient) {
       options?: WriteOptions,
     ): Promise<BankAccountBody> {
       // Hashing the password takes time.
-      const request = { body, ...options, attemptTimeoutMs: 15_000 }
-      return (await call('PUT /v1/me/bank-account', request)).bankAccount
+      const slow = { ...options, attemptTimeoutMs: 15_000 }
+      return (await call('PUT /v1/me/bank-account', body, slow)).bankAccount
     },
     /** Null: you have entered none. */
     legalDetails: async (): Promise<LegalDetailsBody | null> =>
@@ -80,7 +82,7 @@ export function moneyMethods(api: ApiClient) {
       body: LegalDetailsRequest,
       options?: WriteOptions,
     ): Promise<LegalDetailsBody> {
-      return (await call('PUT /v1/me/legal-details', { body, ...options })).legalDetails
+      return (await call('PUT /v1/me/legal-details', body, options)).legalDetails
     },
   }
 }

@@ -41,27 +41,25 @@ export function sellerOrderMethods(api: ApiClient) {
   return {
     ...orderMethods(api),
     listOrders: (query: SellerOrderQuery = {}): Promise<PageBody<OrderBody>> =>
-      call('GET /v1/orders', { query }),
+      call('GET /v1/orders', query),
     shipping: (): Promise<ShippingTermsBody> => call('GET /v1/shipping'),
     setup: (): Promise<SetupBody> => call('GET /v1/setup'),
     /** Replaces all terms. STORE_NOT_FOUND */
     setShipping: (body: ShippingRequest, options?: WriteOptions): Promise<ShippingTermsBody> =>
-      call('PUT /v1/shipping', { body, ...options }),
+      call('PUT /v1/shipping', body, options),
     /** ORDER_NOT_FOUND, ORDER_NOT_OPEN */
     shipOrder: (
       id: number,
       body: ShipmentRequest = {},
       options?: WriteOptions,
-    ): Promise<OrderBody> =>
-      call('POST /v1/orders/{id}/shipments', { params: { id }, body, ...options }),
+    ): Promise<OrderBody> => call('POST /v1/orders/{id}/shipments', id, body, options),
     /** ORDER_NOT_FOUND, NOT_RETURNABLE */
     decideReturn(
       { orderId, number }: { readonly orderId: number; readonly number: number },
       body: ReturnDecision,
       options?: WriteOptions,
     ): Promise<OrderBody> {
-      const params = { id: orderId, number }
-      return call('PATCH /v1/orders/{id}/returns/{number}', { params, body, ...options })
+      return call('PATCH /v1/orders/{id}/returns/{number}', orderId, number, body, options)
     },
     /** ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
     correctShipment(
@@ -69,31 +67,28 @@ export function sellerOrderMethods(api: ApiClient) {
       body: BodyOf<typeof orders.correctShipment>,
       options?: WriteOptions,
     ): Promise<OrderBody> {
-      const params = { id: orderId, number }
-      return call('PUT /v1/orders/{id}/shipments/{number}/tracking', { params, body, ...options })
+      return call('PUT /v1/orders/{id}/shipments/{number}/tracking', orderId, number, body, options)
     },
     /** For a pickup. ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
     markReady: (id: number, options?: WriteOptions): Promise<OrderBody> =>
-      call('POST /v1/orders/{id}/ready', { params: { id }, ...options }),
+      call('POST /v1/orders/{id}/ready', id, undefined, options),
     /** A pickup that is `overdue`. ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
     endPickup: (id: number, options?: WriteOptions): Promise<OrderBody> =>
-      call('POST /v1/orders/{id}/no-show', { params: { id }, ...options }),
+      call('POST /v1/orders/{id}/no-show', id, undefined, options),
     /** To grant the request, cancel its units. ORDER_NOT_FOUND, ILLEGAL_TRANSITION */
     declineCancellation: (
       id: number,
       body: BodyOf<typeof pickups.declineCancellation> = {},
       options?: WriteOptions,
-    ): Promise<OrderBody> =>
-      call('POST /v1/orders/{id}/cancellation/decline', { params: { id }, body, ...options }),
+    ): Promise<OrderBody> => call('POST /v1/orders/{id}/cancellation/decline', id, body, options),
     /** ORDER_NOT_FOUND, NOT_REFUNDABLE */
     refundOrder: (
       id: number,
       body: OrderRefundRequest,
       options?: WriteOptions,
-    ): Promise<OrderBody> =>
-      call('POST /v1/orders/{id}/refunds', { params: { id }, body, ...options }),
+    ): Promise<OrderBody> => call('POST /v1/orders/{id}/refunds', id, body, options),
     /** Those that have failed. ORDER_NOT_FOUND, NOT_REFUNDABLE */
     repeatRefunds: (id: number, options?: WriteOptions): Promise<OrderBody> =>
-      call('POST /v1/orders/{id}/repayment', { params: { id }, ...options }),
+      call('POST /v1/orders/{id}/repayment', id, undefined, options),
   }
 }

@@ -14,13 +14,12 @@ export function saleMethods(api: ApiClient) {
   const { call } = typedCalls<typeof operations>(api)
   return {
     /** Newest first. */
-    listSales: (query?: PageQuery): Promise<PageBody<SaleBody>> => call('GET /v1/sales', { query }),
+    listSales: (query?: PageQuery): Promise<PageBody<SaleBody>> => call('GET /v1/sales', query),
     rating: (): Promise<RatingBody> => call('GET /v1/me/rating'),
     /** Returns once it has begun: see followRefund(). SALE_NOT_FOUND, NOT_REFUNDABLE. */
     refund: (saleId: string, body: RefundRequest, options?: WriteOptions): Promise<RefundBody> =>
-      call('POST /v1/sales/{id}/refunds', { params: { id: saleId }, body, ...options }),
+      call('POST /v1/sales/{id}/refunds', saleId, body, options),
     /** REFUND_NOT_FOUND */
-    getRefund: (refundId: string): Promise<RefundBody> =>
-      call('GET /v1/refunds/{id}', { params: { id: refundId } }),
+    getRefund: (refundId: string): Promise<RefundBody> => call('GET /v1/refunds/{id}', refundId),
   }
 }

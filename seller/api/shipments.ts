@@ -26,8 +26,8 @@ export function shipmentMethods(api: ApiClient) {
     const all: ShipmentResult[] = []
     for (;;) {
       const query = { ...queryOf(mode), skip: all.length }
-      const request = { query, body: { base64 } }
-      const { results, ignoredColumns = [], next } = await call('POST /v1/shipments/file', request)
+      const answer = await call('POST /v1/shipments/file', { base64 }, { query })
+      const { results, ignoredColumns = [], next } = answer
       all.push(...results)
       if (next === null) return { results: all, ignoredColumns }
     }
@@ -39,8 +39,8 @@ export function shipmentMethods(api: ApiClient) {
       shipments: readonly WantedShipment[],
       mode: Mode = {},
     ): Promise<ShipmentResult[]> {
-      const request = { query: queryOf(mode), body: { shipments: [...shipments] } }
-      return (await call('POST /v1/shipments', request)).results
+      const body = { shipments: [...shipments] }
+      return (await call('POST /v1/shipments', body, { query: queryOf(mode) })).results
     },
     /**
      * The orders to ship as CSV, with their addresses: for a spreadsheet, or `plain` for a label
@@ -49,8 +49,8 @@ export function shipmentMethods(api: ApiClient) {
     async downloadShipments({ plain = false } = {}): Promise<string> {
       const file = { type: 'text/csv', as: 'arraybuffer' } as const
       const query = { plain: plain ? ('true' as const) : undefined }
-      const request = { query, file, lineMs: DOWNLOAD_MAX_MS }
-      const bytes = (await call('GET /v1/shipments/file', request)) as ArrayBuffer
+      const options = { file, lineMs: DOWNLOAD_MAX_MS }
+      const bytes = (await call('GET /v1/shipments/file', query, options)) as ArrayBuffer
       return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)
     },
     uploadShipmentFile,

@@ -18,14 +18,14 @@ export function shopMethods(api: ApiClient) {
     shop: (): Promise<ShopBody> => call('GET /v1/shop'),
     /** All of it is public. QUANTITY_LIMIT for a shop that was renamed too often. */
     changeShop: (fields: ShopChange, options?: WriteOptions): Promise<ShopBody> =>
-      call('PATCH /v1/shop', { body: fields, ...options }),
+      call('PATCH /v1/shop', fields, options),
     /** Whether it looks like the name of another shop, or of the marketplace. Default: your own. */
     checkShopName: (name?: string): Promise<NameCheckBody> =>
-      call('GET /v1/shop/name-check', { query: { name } }),
+      call('GET /v1/shop/name-check', { name }),
     /** `base64`: JPEG, PNG or WebP of at most 64 KiB. It is sent without its metadata. */
     setShopLogo: (base64: string, options?: WriteOptions): Promise<ShopBody> =>
-      call('PUT /v1/shop/logo', { body: { base64: stripBase64(base64) }, ...options }),
+      call('PUT /v1/shop/logo', { base64: stripBase64(base64) }, options),
     removeShopLogo: (options?: WriteOptions): Promise<ShopBody> =>
-      call('DELETE /v1/shop/logo', { ...options }),
+      call('DELETE /v1/shop/logo', undefined, options),
   }
 }

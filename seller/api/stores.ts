@@ -24,17 +24,17 @@ export function storeMethods(api: ApiClient) {
   const { call, request } = typedCalls<typeof operations>(api)
   return {
     openStore: (body: StoreSettings, options?: WriteOptions): Promise<StoreKeyBody> =>
-      call('POST /v1/stores', { body, ...options }),
+      call('POST /v1/stores', body, options),
     changeStore: (
       id: number,
       body: BodyOf<typeof operations.changeStore>,
       options?: WriteOptions,
-    ): Promise<void> => call('PATCH /v1/stores/{id}', { params: { id }, body, ...options }),
+    ): Promise<void> => call('PATCH /v1/stores/{id}', id, body, options),
     replaceStoreKey: (id: number, options?: WriteOptions): Promise<StoreKeyBody> =>
-      call('POST /v1/stores/{id}/key', { params: { id }, ...options }),
+      call('POST /v1/stores/{id}/key', id, undefined, options),
     /** ITEM_NOT_FOUND, TOO_FEW_UNITS. */
     setStock: (id: number, body: StockRequest, options?: WriteOptions): Promise<StockBody> =>
-      call('POST /v1/stores/{id}/stock', { params: { id }, body, ...options }),
+      call('POST /v1/stores/{id}/stock', id, body, options),
     /** Only an order of the warehouse, or a restored one, can be `delivered`. ORDER_NOT_FOUND. */
     /** `isRequested`: it is cancelled when the till that has accepted it agrees. */
     async endOrder(
@@ -47,15 +47,14 @@ export function storeMethods(api: ApiClient) {
       }: WriteOptions & { readonly force?: boolean; readonly restock?: boolean | undefined } = {},
     ): Promise<{ readonly isRequested: boolean }> {
       const body = { state, ...(force && { force }), ...(restock === false && { restock }) }
-      const input = { params: { id }, body, ...options }
-      return { isRequested: (await request('PATCH /v1/store-orders/{id}', input)).status === 202 }
+      const { status } = await request('PATCH /v1/store-orders/{id}', id, body, options)
+      return { isRequested: status === 202 }
     },
     listStores: async (): Promise<readonly StoreBody[]> => (await call('GET /v1/stores')).items,
-    listStock: (query?: StockQuery): Promise<PageBody<StockBody>> =>
-      call('GET /v1/stock', { query }),
+    listStock: (query?: StockQuery): Promise<PageBody<StockBody>> => call('GET /v1/stock', query),
     listStoreOrders: (query?: OrdersQuery): Promise<PageBody<StoreOrderBody>> =>
-      call('GET /v1/store-orders', { query }),
+      call('GET /v1/store-orders', query),
     listReceipts: (id: number, query?: PageQuery): Promise<PageBody<ReceiptBody>> =>
-      call('GET /v1/stores/{id}/receipts', { params: { id }, query }),
+      call('GET /v1/stores/{id}/receipts', id, query),
   }
 }

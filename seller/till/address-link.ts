@@ -44,7 +44,7 @@ export class AddressLink {
   async #ask(api: ApiClient, storeId: number, signal: AbortSignal): Promise<void> {
     try {
       const { call } = typedCalls<typeof operations>(api)
-      const fetched = await call('GET /v1/stores/{id}/addresses', { params: { id: storeId } })
+      const fetched = await call('GET /v1/stores/{id}/addresses', storeId)
       signal.throwIfAborted()
       this.#journal.write((books) => {
         this.#journal.addresses.keep(fetched, books)

@@ -33,10 +33,8 @@ export async function send(api: ApiClient, sender: Sender, body: TillRequest) {
 /** `atMs`: by the clock of the server, or NaN. */
 async function sendTimed(api: ApiClient, { storeId, tillId }: Sender, body: TillRequest) {
   const { request } = typedCalls<typeof operations>(api)
-  const { body: answer, headers } = await request('POST /v1/stores/{id}/reports', {
-    params: { id: storeId },
+  const { body: answer, headers } = await request('POST /v1/stores/{id}/reports', storeId, body, {
     headers: tillId === undefined ? {} : { [TILL_HEADER]: tillId },
-    body,
   })
   const atMs = Date.parse(headers.date ?? '')
   if (Array.isArray(answer?.taken) && answer.news !== undefined) return { answer, atMs }

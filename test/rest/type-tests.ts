@@ -97,31 +97,37 @@ export function officeDeclarations() {
 
 export async function clients(api: ApiClient, { call: office }: OfficeClient) {
   const { call } = typedCalls<typeof orders | typeof shared | typeof cart>(api)
-  const params = { id: 7 }
-  const shipped = await call('POST /v1/orders/{id}/shipments', { params, body: { carrier: 'UPS' } })
+  const shipped = await call('POST /v1/orders/{id}/shipments', 7, { carrier: 'UPS' })
   expectTypeOf(shipped).toEqualTypeOf<OrderBody>()
   // @ts-expect-error A wrong path.
-  await call('POST /v1/orders/{id}/shipmentz', { params })
+  await call('POST /v1/orders/{id}/shipmentz', 7)
   // @ts-expect-error A wrong method.
-  await call('PUT /v1/orders/{id}/shipments', { params })
+  await call('PUT /v1/orders/{id}/shipments', 7)
   // @ts-expect-error No id.
   await call('POST /v1/orders/{id}/shipments')
+  // @ts-expect-error The body in the place of the id.
+  await call('POST /v1/orders/{id}/shipments', { carrier: 'UPS' })
+  // @ts-expect-error Options in the place of the body.
+  await call('POST /v1/orders/{id}/shipments', 7, { idempotencyKey: 'once' })
   // @ts-expect-error An unknown field.
-  await call('POST /v1/orders/{id}/shipments', { params, body: { carrier: 'UPS', tracking: '1' } })
+  await call('POST /v1/orders/{id}/shipments', 7, { carrier: 'UPS', tracking: '1' })
   // @ts-expect-error A field of a wrong type.
-  await call('POST /v1/orders/{id}/shipments', { params, body: { carrier: 7 } })
+  await call('POST /v1/orders/{id}/shipments', 7, { carrier: 7 })
 
-  await call('POST /v1/cart/items', { body: { itemId: '3-1', quantity: 1 } })
+  await call('POST /v1/cart/items', { itemId: '3-1', quantity: 1 })
   // @ts-expect-error A field is missing.
-  await call('POST /v1/cart/items', { body: { itemId: '3-1' } })
+  await call('POST /v1/cart/items', { itemId: '3-1' })
   // @ts-expect-error It takes no body.
-  await call('POST /v1/cart/save', { body: { itemId: '3-1' } })
+  await call('POST /v1/cart/save', { itemId: '3-1' })
 
-  await call('GET /v1/orders', { query: { limit: 5, state: 'open' } })
+  await call('GET /v1/orders', { limit: 5, state: 'open' })
   // @ts-expect-error An unknown filter.
-  await call('GET /v1/orders', { query: { limit: 5, status: 'open' } })
+  await call('GET /v1/orders', { limit: 5, status: 'open' })
 
-  await office('POST /v1/items/{id}/hide', { params: { id: '3-1' }, body: { reason: 'Forged' } })
+  await office('POST /v1/items/{id}/hide', '3-1', { reason: 'Forged' })
   // @ts-expect-error The reason is missing.
-  await office('POST /v1/items/{id}/hide', { params: { id: '3-1' }, body: { note: 'Forged' } })
+  await office('POST /v1/items/{id}/hide', '3-1', { note: 'Forged' })
+  await office('GET /v1/accounts/{role}/{id}', 'seller', 7)
+  // @ts-expect-error The values of the path in another order.
+  await office('GET /v1/accounts/{role}/{id}', 7, 'seller')
 }

@@ -13,7 +13,7 @@ export function AuditLogPage() {
     <>
       <Heading title="Activity log" />
       <List
-        load={() => call('GET /v1/actions', { query: { limit: 50 } })}
+        load={() => call('GET /v1/actions', { limit: 50 })}
         row={actionRow}
         empty={
           <Empty icon={ScrollText} title="No activity yet">

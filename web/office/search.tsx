@@ -80,16 +80,14 @@ async function findPayouts(sought: string): Promise<readonly ManagedPayoutBody[]
   const id = sought.toUpperCase()
   const key = runIdPattern.test(id) ? { runId: id } : parsePayoutId(id)
   // Any word of ten letters looks like a run, and must be found without the ledger, too.
-  return (
-    (key && (await call('GET /v1/payouts', { query: key }).catch(() => undefined)))?.items ?? []
-  )
+  return (key && (await call('GET /v1/payouts', key).catch(() => undefined)))?.items ?? []
 }
 
 function Results({ sought }: { readonly sought: string }) {
   const found = useView(sought, async () => {
     const text = sought.replace(/^(?:order +#?|#)(\d+)$/i, '$1')
     const [others, payouts] = await Promise.all([
-      call('GET /v1/search', { query: { text } }),
+      call('GET /v1/search', { text }),
       findPayouts(sought),
     ])
     return { ...others, payouts }

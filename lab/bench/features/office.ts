@@ -45,20 +45,20 @@ export async function office(market: Market): Promise<Row[]> {
   const overview = (days: 30 | 365): Row =>
     timed(
       `first page, ${days} days`,
-      () => call('GET /v1/overview', { query: { days } }),
+      () => call('GET /v1/overview', { days }),
       ({ total, missing }) => total.purchases > 0 && missing.length === 0,
     )
   const find = (what: string, text: string, finds = true): Row =>
     timed(
       `find ${what}`,
-      () => call('GET /v1/search', { query: { text } }),
+      () => call('GET /v1/search', { text }),
       ({ missing, ...found }) =>
         missing.length === 0 && Object.values(found).flat().length > 0 === finds,
     )
   const account = (role: 'seller' | 'buyer', id: number): Row =>
     timed(
       `a ${role}`,
-      () => call('GET /v1/accounts/{role}/{id}', { params: { role, id } }),
+      () => call('GET /v1/accounts/{role}/{id}', role, id),
       ({ orders, missing }) => orders.items.length > 0 && missing.length === 0,
     )
   return [
@@ -77,35 +77,33 @@ export async function office(market: Market): Promise<Row[]> {
     find('a pickup code', pickupCode(purchaseId).toLowerCase()),
     find('a tracking number', `1z999-${shippedOrder}`),
     find('nothing', 'xaver', false),
-    list('buyers', () => call('GET /v1/accounts', { query: { role: 'buyer' } })),
-    list('suspended buyers', () =>
-      call('GET /v1/accounts', { query: { role: 'buyer', which: 'suspended' } }),
-    ),
+    list('buyers', () => call('GET /v1/accounts', { role: 'buyer' })),
+    list('suspended buyers', () => call('GET /v1/accounts', { role: 'buyer', which: 'suspended' })),
     list('sellers who wait', () =>
-      call('GET /v1/accounts', { query: { role: 'seller', which: 'unapproved' } }),
+      call('GET /v1/accounts', { role: 'seller', which: 'unapproved' }),
     ),
     account('buyer', buyerId),
     account('seller', 1),
     list('items', () => call('GET /v1/items')),
-    list('hidden items', () => call('GET /v1/items', { query: { which: 'hidden' } })),
+    list('hidden items', () => call('GET /v1/items', { which: 'hidden' })),
     timed('reports', () => call('GET /v1/reports'), hasItems(1)),
     timed(
       'an item',
-      () => call('GET /v1/items/{id}', { params: { id: firstItemId } }),
+      () => call('GET /v1/items/{id}', firstItemId),
       ({ reports }) => reports.items.length === 1,
     ),
     list('purchases', () => call('GET /v1/purchases')),
-    list('screened purchases', () => call('GET /v1/purchases', { query: { which: 'screened' } })),
-    list('reviews', () => call('GET /v1/purchases', { query: { which: 'review' } })),
+    list('screened purchases', () => call('GET /v1/purchases', { which: 'screened' })),
+    list('reviews', () => call('GET /v1/purchases', { which: 'review' })),
     timed(
       'a purchase',
-      () => call('GET /v1/purchases/{id}', { params: { id: purchaseId } }),
+      () => call('GET /v1/purchases/{id}', purchaseId),
       ({ orders, missing }) => orders.length === 1 && missing.length === 0,
     ),
     list('orders', () => call('GET /v1/orders')),
     timed(
       'an order',
-      () => call('GET /v1/orders/{id}', { params: { id: shippedOrder } }),
+      () => call('GET /v1/orders/{id}', shippedOrder),
       ({ buyer }) => buyer !== null,
     ),
     list('the record', () => call('GET /v1/actions')),

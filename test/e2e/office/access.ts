@@ -1,6 +1,5 @@
 /** Who gets into the office. */
 import { expect, it } from 'vitest'
-import { slow } from '../../../office/api/client.ts'
 import { needs, wholeLoopback } from '../../../platform/testing/needs.ts'
 import { password } from '../../../operations/demo/people.ts'
 import { newToken } from '../../../roles/server/sessions.ts'
@@ -76,8 +75,8 @@ export function accessRules(market: () => OfficeMarket): void {
         first.call('GET /v1/operators'),
         first.call('GET /v1/settings'),
         first.call('GET /v1/line'),
-        first.call('GET /v1/accounts/{role}/{id}', { params: { role: 'seller', id: sellerId } }),
-        first.call('GET /v1/accounts/{role}/{id}', { params: { role: 'buyer', id: buyerId } }),
+        first.call('GET /v1/accounts/{role}/{id}', 'seller', sellerId),
+        first.call('GET /v1/accounts/{role}/{id}', 'buyer', buyerId),
       ])
     const before = await state()
 
@@ -152,16 +151,12 @@ export function accessRules(market: () => OfficeMarket): void {
   it('operators add and remove each other, and change their own passwords [X9]', async () => {
     const { first, offices } = market()
     const username = uniqueName('o')
-    expect(
-      await codeOf(
-        first.call('POST /v1/operators', { ...slow, body: { username, password: 'short' } }),
-      ),
-    ).toBe('INVALID_ARGUMENT')
-    await first.call('POST /v1/operators', { ...slow, body: { username, password } })
-    const again = { username: username.toUpperCase(), password }
-    expect(await codeOf(first.call('POST /v1/operators', { ...slow, body: again }))).toBe(
-      'USERNAME_TAKEN',
+    expect(await codeOf(first.call('POST /v1/operators', { username, password: 'short' }))).toBe(
+      'INVALID_ARGUMENT',
     )
+    await first.call('POST /v1/operators', { username, password })
+    const again = { username: username.toUpperCase(), password }
+    expect(await codeOf(first.call('POST /v1/operators', again))).toBe('USERNAME_TAKEN')
     const [own, other] = [clientOf(offices[0]), clientOf(offices[1])]
     for (const client of [own, other]) await client.login({ username, password })
 
@@ -169,12 +164,10 @@ export function accessRules(market: () => OfficeMarket): void {
     const wrong = { ...change, currentPassword: 'not this one' }
     // Three failures stay below the limit only if each counts once, and no repeat counts.
     for (const refused of [wrong, wrong, { ...wrong, newPassword: password }]) {
-      expect(await codeOf(own.call('POST /v1/me/password', { ...slow, body: refused }))).toBe(
-        'WRONG_PASSWORD',
-      )
+      expect(await codeOf(own.call('POST /v1/me/password', refused))).toBe('WRONG_PASSWORD')
     }
     for (const _ of [1, 2])
-      await own.call('POST /v1/me/password', { ...slow, body: change, idempotencyKey: 'once' })
+      await own.call('POST /v1/me/password', change, { idempotencyKey: 'once' })
     expect(await codeOf(other.call('GET /v1/me'))).toBe('UNAUTHENTICATED')
     await other.login({ username, password: change.newPassword })
     const { token } = other
@@ -182,14 +175,10 @@ export function accessRules(market: () => OfficeMarket): void {
     other.token = token
     expect(await codeOf(other.call('GET /v1/me'))).toBe('UNAUTHENTICATED')
 
-    expect(
-      await codeOf(
-        own.call('DELETE /v1/operators/{username}', {
-          params: { username: username.toUpperCase() },
-        }),
-      ),
-    ).toBe('FORBIDDEN')
-    await first.call('DELETE /v1/operators/{username}', { params: { username } })
+    expect(await codeOf(own.call('DELETE /v1/operators/{username}', username.toUpperCase()))).toBe(
+      'FORBIDDEN',
+    )
+    await first.call('DELETE /v1/operators/{username}', username)
     expect(await codeOf(own.call('GET /v1/me'))).toBe('UNAUTHENTICATED')
     const { items } = await first.call('GET /v1/actions')
     expect(items.map(({ operator, action, subject }) => [operator, action, subject])).toEqual([

@@ -16,9 +16,8 @@ export function atPickupRules(market: () => OfficeMarket): void {
   async function bakery(takesPayment: boolean) {
     const [shop, { client: buyer }] = await Promise.all([newShop(market()), newShopper(market())])
     const { client: seller, name } = shop
-    await market().first.call('PUT /v1/balances/{id}/commission', {
-      params: { id: (await seller.me()).id },
-      body: { percent: 10 },
+    await market().first.call('PUT /v1/balances/{id}/commission', (await seller.me()).id, {
+      percent: 10,
     })
     const place = { address: 'Mill Lane', takesPayment }
     const { pickup } = await seller.setShipping({ zones: [], pickup: [place] })

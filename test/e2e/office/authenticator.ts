@@ -1,6 +1,6 @@
 /** An operator's authenticator app. */
 import { TOTP } from 'otpauth'
-import { type OfficeClient, slow } from '../../../office/api/client.ts'
+import type { OfficeClient } from '../../../office/api/client.ts'
 
 /** An office takes the code of the next step, too. So tests get a second one without waiting. */
 export function codesOf(secret: string) {
@@ -14,9 +14,6 @@ export function codesOf(secret: string) {
 export async function turnOnCodes(client: OfficeClient, password: string) {
   const { totpSecret } = await client.call('POST /v1/me/totp/secret')
   const codes = codesOf(totpSecret)
-  await client.call('POST /v1/me/totp/on', {
-    ...slow,
-    body: { password, totpSecret, totpCode: codes.first },
-  })
+  await client.call('POST /v1/me/totp/on', { password, totpSecret, totpCode: codes.first })
   return codes
 }

@@ -31,30 +31,20 @@ export function balanceRules(market: () => OfficeMarket): void {
     expect(balance).toMatchObject({ pending: usd(1_918), obstacle: 'no_bank_account' })
     expect((await earned()) - before).toBe(82)
     expect(await said('commission')).toMatch(/commission +0 %/)
-    expect((await first.call('GET /v1/actions', { query: { limit: 2 } })).items).toMatchObject([
+    expect((await first.call('GET /v1/actions', { limit: 2 })).items).toMatchObject([
       { action: 'reset commission', account: { username: shop.name } },
       { action: 'set commission', note: '8.2 %' },
     ])
     expect(
       await codeOf(
-        first.call('PUT /v1/balances/{id}/commission', {
-          params: { id: balance.sellerId },
-          body: { percent: 1.00001 },
-        }),
+        first.call('PUT /v1/balances/{id}/commission', balance.sellerId, { percent: 1.00001 }),
       ),
     ).toBe('INVALID_ARGUMENT')
+    expect(await codeOf(first.call('PUT /v1/balances/{id}/commission', 0, { percent: 5 }))).toBe(
+      'INVALID_ARGUMENT',
+    )
     expect(
-      await codeOf(
-        first.call('PUT /v1/balances/{id}/commission', { params: { id: 0 }, body: { percent: 5 } }),
-      ),
-    ).toBe('INVALID_ARGUMENT')
-    expect(
-      await codeOf(
-        first.call('PUT /v1/balances/{id}/commission', {
-          params: { id: 999_999 },
-          body: { percent: 5 },
-        }),
-      ),
+      await codeOf(first.call('PUT /v1/balances/{id}/commission', 999_999, { percent: 5 })),
     ).toBe('ACCOUNT_NOT_FOUND')
   })
 
@@ -63,9 +53,7 @@ export function balanceRules(market: () => OfficeMarket): void {
     const { id, name, client, places } = await newPayee(market(), 100, false)
     const [request, key] = [{ amount: -350, reason: '=A fine' }, { idempotencyKey: 'fine' }]
     await Promise.all(
-      [first, second].map((at) =>
-        at.call('POST /v1/balances/{id}/adjustments', { params: { id }, body: request, ...key }),
-      ),
+      [first, second].map((at) => at.call('POST /v1/balances/{id}/adjustments', id, request, key)),
     )
     expect(await places()).toEqual([-250, 0, 0])
     const adjust = (...words: string[]) => run('balances', 'adjust', name, ...words)
@@ -75,14 +63,12 @@ export function balanceRules(market: () => OfficeMarket): void {
 
     const { items } = await client.listLedger()
     expect(items.map(({ note }) => note)).toEqual(['Waived.', '=A fine', 'A gift.'])
-    expect((await first.call('GET /v1/balances/{id}/entries', { params: { id } })).items).toEqual(
-      items,
-    )
+    expect((await first.call('GET /v1/balances/{id}/entries', id)).items).toEqual(items)
     expect(await said('balances', 'ledger', '--id', String(id))).toContain('Waived.')
     const month = items[1]?.at.slice(0, 7) ?? ''
     for (const text of [
       await first
-        .call('GET /v1/balances/{id}/statements/{month}', { ...csv, params: { id, month } })
+        .call('GET /v1/balances/{id}/statements/{month}', id, month, undefined, csv)
         .then(wholeCsv),
       await said('balances', 'statement', name, month),
     ]) {
@@ -94,20 +80,15 @@ export function balanceRules(market: () => OfficeMarket): void {
     expect(
       await codeOf(
         first
-          .call('GET /v1/balances/{id}/statements/{month}', {
-            ...csv,
-            params: { id: 999_999, month },
-          })
+          .call('GET /v1/balances/{id}/statements/{month}', 999_999, month, undefined, csv)
           .then(wholeCsv),
       ),
     ).toBe('ACCOUNT_NOT_FOUND')
 
     const all = (await json('balances', 'list', '--limit', '1000')).items
-    const { next } = await first.call('GET /v1/balances', { query: { limit: 1 } })
+    const { next } = await first.call('GET /v1/balances', { limit: 1 })
     expect((await first.nextPage(next ?? '')).items).toEqual([all[1]])
-    expect(await codeOf(first.call('GET /v1/balances', { query: { cursor: 'x' } }))).toBe(
-      'INVALID_ARGUMENT',
-    )
+    expect(await codeOf(first.call('GET /v1/balances', { cursor: 'x' }))).toBe('INVALID_ARGUMENT')
   })
 
   it("a year's files are the same for the seller, the office and the command [M24, M25]", async () => {
@@ -122,10 +103,7 @@ export function balanceRules(market: () => OfficeMarket): void {
     expect(
       rowsOf(
         await first
-          .call('GET /v1/balances/{id}/yearly-sales/{year}', {
-            ...csv,
-            params: { id, year: String(year) },
-          })
+          .call('GET /v1/balances/{id}/yearly-sales/{year}', id, String(year), undefined, csv)
           .then(wholeCsv),
       ),
     ).toEqual(sales)
@@ -135,7 +113,7 @@ export function balanceRules(market: () => OfficeMarket): void {
       rowsOf(file).filter((row) => row.includes(`,${id},${shop.name},`))
     const quarters = ownRows(
       await first
-        .call('GET /v1/yearly-reports/{year}', { ...csv, params: { year: String(year) } })
+        .call('GET /v1/yearly-reports/{year}', String(year), undefined, csv)
         .then(wholeCsv),
     )
     expect(quarters.at(-1)).toContain(`,1,USD,${formatAmount(sale?.amount.amount ?? 0, 2)},`)
@@ -150,9 +128,7 @@ export function balanceRules(market: () => OfficeMarket): void {
     const id = (await shop.orders())[0]?.id ?? 0
     const receipt = await shop.client.receipt(id)
     expect(
-      await wholeReceipt((query) =>
-        first.call('GET /v1/orders/{id}/receipt', { ...slow, params: { id }, query }),
-      ),
+      await wholeReceipt((query) => first.call('GET /v1/orders/{id}/receipt', id, query, slow)),
     ).toEqual(receipt)
     expect(await said('receipt', String(id))).toContain(`Receipt ${receipt.number}`)
 

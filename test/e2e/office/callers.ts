@@ -42,34 +42,34 @@ export function callerRules(market: () => OfficeMarket): void {
     ] as const
     for (const [text, shown, orders] of ways) {
       const found = { accounts: [{ ...account, ...shown }], orders, missing: [] }
-      expect(await first.call('GET /v1/search', { query: { text } }), text).toMatchObject(found)
+      expect(await first.call('GET /v1/search', { text }), text).toMatchObject(found)
     }
     expect(await said('find', 'zenzi', 'grün')).toMatch(/FOUND BY\n.*Zenzi Grünwald/)
 
     await buyer.deleteAccount({ password })
     const isErased = async () =>
-      (await first.call('GET /v1/accounts/{role}/{id}', { params: account })).account.deletion ===
-      'done'
+      (await first.call('GET /v1/accounts/{role}/{id}', account.role, account.id)).account
+        .deletion === 'done'
     await until(isErased, 'the account is erased', seldom)
     for (const text of [...ways.map(([one]) => one), 'deleted']) {
-      expect(await first.call('GET /v1/search', { query: { text } }), text).toMatchObject({
+      expect(await first.call('GET /v1/search', { text }), text).toMatchObject({
         accounts: [],
         orders: [],
       })
     }
-    const { accounts } = await first.call('GET /v1/search', { query: { text: String(account.id) } })
+    const { accounts } = await first.call('GET /v1/search', { text: String(account.id) })
     // The made-up name of another buyer may have a word that begins with these digits.
     expect(accounts).not.toContainEqual(expect.objectContaining(account))
-    expect(
-      (await first.call('GET /v1/search', { query: { text: `#${sent}` } })).orders,
-    ).toMatchObject([{ id: sent, address: null }])
+    expect((await first.call('GET /v1/search', { text: `#${sent}` })).orders).toMatchObject([
+      { id: sent, address: null },
+    ])
   })
 
   it('a shop is found by any word of its name [X13]', async () => {
     const shop = await newShop(market())
     await shop.client.changeShop({ name: 'Töpferei am Weiher' })
     for (const text of ['topf', 'toepferei am', 'WEIHER']) {
-      const { accounts } = await market().first.call('GET /v1/search', { query: { text } })
+      const { accounts } = await market().first.call('GET /v1/search', { text })
       expect(accounts, text).toMatchObject([{ role: 'seller', username: shop.name }])
     }
   })
@@ -87,23 +87,18 @@ export function callerRules(market: () => OfficeMarket): void {
       const request = { context: { requestId: randomUUID() }, email, username, client }
       await office.customers.enterByEmail(request, { deadline: { atUnixMs: Date.now() + 60_000 } })
     }
-    const { items } = await first.call('GET /v1/accounts', { query: { role: 'buyer', limit: 12 } })
+    const { items } = await first.call('GET /v1/accounts', { role: 'buyer', limit: 12 })
     expect(items.map(({ name }) => name)).toEqual([...emails.toReversed(), unproven])
-    await first.call('PUT /v1/buyers/{id}/tier', {
-      params: { id: items[0]?.id ?? 0 },
-      body: { tier: 'premium' },
-    })
+    await first.call('PUT /v1/buyers/{id}/tier', items[0]?.id ?? 0, { tier: 'premium' })
     const [entry] = (await first.call('GET /v1/actions')).items
     expect(entry?.account?.name).toBe('crowd10@x.de')
     expect(await said('record', '--limit', '1')).toContain('crowd10@x.de')
 
-    expect(await first.call('GET /v1/search', { query: { text: 'crowd' } })).toMatchObject({
+    expect(await first.call('GET /v1/search', { text: 'crowd' })).toMatchObject({
       accounts: { length: 10 },
       hasMore: true,
     })
-    expect(await first.call('GET /v1/search', { query: { text: 'crowd1' } })).not.toHaveProperty(
-      'hasMore',
-    )
+    expect(await first.call('GET /v1/search', { text: 'crowd1' })).not.toHaveProperty('hasMore')
     expect((await run('accounts', 'find', 'crowd')).stderr).toContain('There are more results')
   })
 }

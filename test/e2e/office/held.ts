@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { usualRules } from '../../../buyer/config.ts'
 import { thumbnailUrl } from '../../../common/pictures.ts'
-import { slow } from '../../../office/api/client.ts'
 import { goodCard, lamp } from '../../../operations/demo/people.ts'
 import { eventually } from '../../../platform/until.ts'
 import { plainPicture } from '../../picture-server.ts'
@@ -31,25 +30,21 @@ export function heldRules(market: () => OfficeMarket): void {
     await shopper.deliverTo(inUs)
     const waiting = await client.startPurchase(await client.cart(), goodCard)
     const { id } = waiting
-    expect((await first.call('GET /v1/purchases/{id}', { params: { id } })).purchase).toMatchObject(
-      {
-        screening: {
-          why: expect.stringMatching(/^Your rule "my rule" .* 1 purchase with 1 card\./),
-        },
-        hold: { address: inUs, pickup: [], offSale: [], missing: [] },
+    expect((await first.call('GET /v1/purchases/{id}', id)).purchase).toMatchObject({
+      screening: {
+        why: expect.stringMatching(/^Your rule "my rule" .* 1 purchase with 1 card\./),
       },
-    )
+      hold: { address: inUs, pickup: [], offSale: [], missing: [] },
+    })
 
-    await first.call('POST /v1/items/{id}/hide', {
-      ...slow,
-      params: { id: itemId },
-      body: { reason },
-    })
-    await first.call('POST /v1/accounts/{role}/{id}/suspend', {
-      params: { role: 'seller', id: (await shop.client.me()).id },
-      body: { reason },
-    })
-    const { items } = await first.call('GET /v1/purchases', { query: { which: 'review' } })
+    await first.call('POST /v1/items/{id}/hide', itemId, { reason })
+    await first.call(
+      'POST /v1/accounts/{role}/{id}/suspend',
+      'seller',
+      (await shop.client.me()).id,
+      { reason },
+    )
+    const { items } = await first.call('GET /v1/purchases', { which: 'review' })
     expect(items.find((one) => one.id === id)?.hold?.offSale).toEqual([
       { itemId, by: 'item', text: expect.stringContaining(`is hidden: ${reason}`) },
       { itemId, by: 'seller', text: expect.stringContaining(`is suspended: ${reason}`) },
@@ -58,11 +53,9 @@ export function heldRules(market: () => OfficeMarket): void {
       expect(text).toMatch(new RegExp(`Your rule.*${inUs.line1}.*is hidden.*is suspended`, 's'))
     }
 
-    expect(
-      await codeOf(
-        first.call('POST /v1/purchases/{id}/review', { params: { id }, body: { approve: true } }),
-      ),
-    ).toBe('ILLEGAL_TRANSITION')
+    expect(await codeOf(first.call('POST /v1/purchases/{id}/review', id, { approve: true }))).toBe(
+      'ILLEGAL_TRANSITION',
+    )
     expect(await run('screening', 'approve', id)).toMatchObject(refused(5, '--anyway'))
     expect((await paymentOf(market(), id))?.status).toBe('AUTHORIZED')
     await said('screening', 'approve', id, '--anyway')
@@ -77,25 +70,17 @@ export function heldRules(market: () => OfficeMarket): void {
     await buyer.addToCart(shop.itemId, 2)
     const cart = await buyer.setDelivery({ pickup: pickup.map(({ storeId }) => storeId) })
     const waiting = await buyer.startPurchase(cart, goodCard)
-    expect(
-      (await first.call('GET /v1/purchases/{id}', { params: { id: waiting.id } })).purchase.hold,
-    ).toMatchObject({
+    expect((await first.call('GET /v1/purchases/{id}', waiting.id)).purchase.hold).toMatchObject({
       address: null,
       pickup: [{ name: place.address, where: place.where }],
     })
     expect(await shop.forSale()).toBe(8)
 
-    await first.call('POST /v1/accounts/{role}/{id}/suspend', {
-      params: { role: 'buyer', id: (await buyer.me()).id },
-      body: { reason },
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', 'buyer', (await buyer.me()).id, {
+      reason,
     })
     expect(
-      await codeOf(
-        first.call('POST /v1/purchases/{id}/review', {
-          params: { id: waiting.id },
-          body: { approve: true },
-        }),
-      ),
+      await codeOf(first.call('POST /v1/purchases/{id}/review', waiting.id, { approve: true })),
     ).toBe('ILLEGAL_TRANSITION')
     expect(await outcomeOf(buyer, waiting)).toMatchObject({
       failure: { code: 'ACCOUNT_RESTRICTED' },
@@ -111,12 +96,7 @@ export function heldRules(market: () => OfficeMarket): void {
     const outcome = async (isHidden: boolean): Promise<string> => {
       const [shop, buyer] = [await newShop(market()), await newBuyer(report)]
       const waiting = await begin(buyer, shop.itemId, 2)
-      if (isHidden)
-        await first.call('POST /v1/items/{id}/hide', {
-          ...slow,
-          params: { id: shop.itemId },
-          body: { reason },
-        })
+      if (isHidden) await first.call('POST /v1/items/{id}/hide', shop.itemId, { reason })
       return (await outcomeOf(buyer, waiting)).state
     }
     expect(await Promise.all([outcome(true), outcome(false)])).toEqual(['failed', 'completed'])
@@ -145,7 +125,7 @@ export function withheldPictureRules(market: () => OfficeMarket): void {
     const paths = [picture, thumbnailUrl(picture, 200)]
     await expectPublic(paths, 200)
 
-    await first.call('POST /v1/items/{id}/hide', { ...slow, params: { id }, body: { reason } })
+    await first.call('POST /v1/items/{id}/hide', id, { reason })
     await expectPublic(paths, 404)
     for (const path of paths) {
       const shown = { status: 200, headers: { 'cache-control': 'no-store' } }
@@ -161,12 +141,9 @@ export function withheldPictureRules(market: () => OfficeMarket): void {
     await expectPublic(paths, 404)
     await other.setPicture((await putUp(other)).id, file)
     await expectPublic(paths, 200)
-    await first.call('POST /v1/accounts/{role}/{id}/suspend', {
-      params: { role: 'seller', id: twin.sellerId },
-      body: { reason },
-    })
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', 'seller', twin.sellerId, { reason })
     await expectPublic(paths, 404)
-    await first.call('POST /v1/items/{id}/unhide', { ...slow, params: { id } })
+    await first.call('POST /v1/items/{id}/unhide', id)
     await expectPublic(paths, 200)
   })
 
@@ -177,13 +154,13 @@ export function withheldPictureRules(market: () => OfficeMarket): void {
     const { picture = '' } = (await seller.setPicture(id, png(uniqueName('p')))).item
     const { logo = '' } = await seller.setShopLogo(png(uniqueName('l')))
     const account = { role: 'seller', id: sellerId } as const
-    await first.call('POST /v1/accounts/{role}/{id}/suspend', { params: account, body: { reason } })
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', account.role, account.id, { reason })
     await expectPublic([picture, logo], 404)
     for (const path of [picture, logo]) {
       expect((await get(report.sellers[0] + path, seller.token)).status).toBe(200)
       expect((await get(offices[0].url + path, first.token)).status).toBe(200)
     }
-    await first.call('POST /v1/accounts/{role}/{id}/reinstate', { params: account })
+    await first.call('POST /v1/accounts/{role}/{id}/reinstate', account.role, account.id)
     await expectPublic([picture, logo], 200)
   })
 }
@@ -195,40 +172,38 @@ export function applicantRules(market: () => OfficeMarket): void {
     const { first, report } = market()
     const name = uniqueName('Bakery')
     const { id: sellerId } = await (await newSeller(report, name)).me()
-    await first.call('PATCH /v1/settings', { body: { sellersNeedApproval: true } })
+    await first.call('PATCH /v1/settings', { sellersNeedApproval: true })
     const seller = await newSeller(report)
-    await first.call('PATCH /v1/settings', { body: { sellersNeedApproval: false } })
+    await first.call('PATCH /v1/settings', { sellersNeedApproval: false })
     const { id, username } = await seller.me()
     const account = { role: 'seller', id } as const
     const to = `${username}@example.com`
     await giveAddress(market(), seller, to)
     await seller.changeShop({ name: name.replace('a', '\u0430') })
     const waiting = async () =>
-      (await first.call('GET /v1/accounts', { query: { role: 'seller', which: 'unapproved' } }))
-        .items
+      (await first.call('GET /v1/accounts', { role: 'seller', which: 'unapproved' })).items
     const marked = { id, looksLike: { marketplace: null, shop: { sellerId, name } } }
     expect(await waiting()).toMatchObject([marked])
     expect(
-      (await first.call('GET /v1/accounts/{role}/{id}', { params: account })).account,
+      (await first.call('GET /v1/accounts/{role}/{id}', account.role, account.id)).account,
     ).toMatchObject(marked)
-    expect(
-      (await first.call('GET /v1/search', { query: { text: username } })).accounts,
-    ).toMatchObject([marked])
+    expect((await first.call('GET /v1/search', { text: username })).accounts).toMatchObject([
+      marked,
+    ])
     expect(await said('accounts', 'waiting')).toContain(`${name} (seller ${sellerId})`)
 
     const why = `${username} has the name of another shop.`
     expect(
       await codeOf(
-        first.call('POST /v1/accounts/{role}/{id}/refuse', {
-          params: account,
-          body: { reason: ' ' },
+        first.call('POST /v1/accounts/{role}/{id}/refuse', account.role, account.id, {
+          reason: ' ',
         }),
       ),
     ).toBe('INVALID_ARGUMENT')
     const trading = { role: 'seller', id: sellerId } as const
     expect(
       await codeOf(
-        first.call('POST /v1/accounts/{role}/{id}/refuse', { params: trading, body: { reason } }),
+        first.call('POST /v1/accounts/{role}/{id}/refuse', trading.role, trading.id, { reason }),
       ),
     ).toBe('ILLEGAL_TRANSITION')
     await said('accounts', 'refuse', 'seller', username, '--reason', why)
@@ -247,20 +222,20 @@ export function applicantRules(market: () => OfficeMarket): void {
     })
     expect(await codeOf(seller.createItem(lamp))).toBe('ACCOUNT_RESTRICTED')
     expect(
-      await codeOf(first.call('POST /v1/accounts/{role}/{id}/approve', { params: account })),
+      await codeOf(first.call('POST /v1/accounts/{role}/{id}/approve', account.role, account.id)),
     ).toBe('ILLEGAL_TRANSITION')
 
     await seller.changeShop({ name: uniqueName('Mill') })
     // A suspension in between must not pass for an approval.
-    await first.call('POST /v1/accounts/{role}/{id}/suspend', { params: account, body: { reason } })
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', account.role, account.id, { reason })
     expect(
-      (await first.call('POST /v1/accounts/{role}/{id}/reinstate', { params: account })).standing,
+      (await first.call('POST /v1/accounts/{role}/{id}/reinstate', account.role, account.id))
+        .standing,
     ).toBe('unapproved')
-    await first.call('POST /v1/accounts/{role}/{id}/refuse', {
-      params: account,
-      body: { reason: why },
+    await first.call('POST /v1/accounts/{role}/{id}/refuse', account.role, account.id, {
+      reason: why,
     })
-    await first.call('POST /v1/accounts/{role}/{id}/reinstate', { params: account })
+    await first.call('POST /v1/accounts/{role}/{id}/reinstate', account.role, account.id)
     expect(await waiting()).toEqual([expect.not.objectContaining({ looksLike: expect.anything() })])
     // She is also marked if the other shop has taken the name after her.
     const { name: hers } = await seller.me()
@@ -268,13 +243,12 @@ export function applicantRules(market: () => OfficeMarket): void {
     const shop = { sellerId: (await later.me()).id, name: hers }
     expect(await waiting()).toMatchObject([{ id, looksLike: { shop } }])
     await later.changeShop({ name: uniqueName('Forge') })
-    await first.call('POST /v1/accounts/{role}/{id}/refuse', {
-      params: account,
-      body: { reason: why },
+    await first.call('POST /v1/accounts/{role}/{id}/refuse', account.role, account.id, {
+      reason: why,
     })
-    await first.call('POST /v1/accounts/{role}/{id}/delete', { params: account })
+    await first.call('POST /v1/accounts/{role}/{id}/delete', account.role, account.id)
     await eventually(async () => {
-      const left = await first.call('GET /v1/accounts/{role}/{id}', { params: account })
+      const left = await first.call('GET /v1/accounts/{role}/{id}', account.role, account.id)
       expect(left.account.deletion).toBe('done')
       expect(JSON.stringify([left, await first.call('GET /v1/outbox')])).not.toContain(username)
     })

@@ -57,8 +57,7 @@ export function lapseRules(market: () => OfficeMarket): void {
     const refunded = await run(replaced, (connection) =>
       refundPurchase(connection, purchaseId, { lines }),
     )
-    const [opened] = (await first.call('GET /v1/purchases/{id}', { params: { id: purchaseId } }))
-      .purchase.refunds
+    const [opened] = (await first.call('GET /v1/purchases/{id}', purchaseId)).purchase.refunds
     expect(refunded).toEqual({ status: 0, stdout: expect.stringContaining(`${opened?.id}`) })
 
     const { username } = await shopper.client.me()

@@ -41,24 +41,17 @@ export function lookAlikeRules(market: () => OfficeMarket): void {
     expect(await said('overview')).toContain('./agora accounts look-alikes')
     expect(await said('accounts', 'look-alikes')).toContain(username)
 
-    expect(
-      await codeOf(
-        first.call('POST /v1/look-alikes/{id}/accept', { params: { id }, body: { name } }),
-      ),
-    ).toBe('ILLEGAL_TRANSITION')
-    expect(
-      await codeOf(
-        first.call('POST /v1/look-alikes/{id}/accept', { params: { id: 999_999 }, body: { name } }),
-      ),
-    ).toBe('ACCOUNT_NOT_FOUND')
+    expect(await codeOf(first.call('POST /v1/look-alikes/{id}/accept', id, { name }))).toBe(
+      'ILLEGAL_TRANSITION',
+    )
+    expect(await codeOf(first.call('POST /v1/look-alikes/{id}/accept', 999_999, { name }))).toBe(
+      'ACCOUNT_NOT_FOUND',
+    )
     expect(await said('accounts', 'accept-name', name)).toContain('is not on the list')
     expect(await said('accounts', 'accept-name', username, '--reason', 'Sisters')).toContain(copy)
-    expect(
-      await second.call('POST /v1/look-alikes/{id}/accept', {
-        params: { id },
-        body: { name: copy },
-      }),
-    ).toEqual({ wasListed: false })
+    expect(await second.call('POST /v1/look-alikes/{id}/accept', id, { name: copy })).toEqual({
+      wasListed: false,
+    })
     expect(await latest(1)).toMatchObject([
       { action: 'accept name', account: { id }, note: 'Sisters', isDone: true },
     ])
@@ -72,16 +65,13 @@ export function lookAlikeRules(market: () => OfficeMarket): void {
     const seller = await newSeller(report, `${name} Support`)
     const { id } = await seller.me()
     expect(await listed(id)).toBeUndefined()
-    onTestFinished(
-      async () => void (await first.call('PATCH /v1/settings', { body: { name: '' } })),
-    )
-    await first.call('PATCH /v1/settings', { body: { name } })
+    onTestFinished(async () => void (await first.call('PATCH /v1/settings', { name: '' })))
+    await first.call('PATCH /v1/settings', { name })
     expect(await listed(id)).toMatchObject({ marketplace: name, other: null })
     await eventually(async () => expect((await seller.checkShopName()).marketplace).toBe(name))
     expect(await seller.checkShopName(`${name} Bakery`)).toEqual(fine)
-    await first.call('POST /v1/accounts/{role}/{id}/suspend', {
-      params: { role: 'seller', id },
-      body: { reason: 'It is not us.' },
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', 'seller', id, {
+      reason: 'It is not us.',
     })
     expect(await listed(id)).toBeUndefined()
   })

@@ -24,7 +24,8 @@ export function lostPaymentRules(market: () => OfficeMarket): void {
   })
   afterAll(() => mock?.close())
 
-  const listed = async () => (await market().first.call('GET /v1/lost-payments', slow)).items
+  const listed = async () =>
+    (await market().first.call('GET /v1/lost-payments', undefined, slow)).items
   const newCall = () => commandLineCall(market().office)
 
   it('the overview, the audit and the email name them with their sum [Y23]', async () => {
@@ -54,22 +55,17 @@ export function lostPaymentRules(market: () => OfficeMarket): void {
     let kept = 0
     for (const id of ids) {
       const [keeping, refunding] = await Promise.allSettled([
-        first.call('POST /v1/lost-payments/{id}/keep', {
-          ...slow,
-          params: { id },
-          body: { shares },
-        }),
-        second.call('POST /v1/lost-payments/{id}/refund', { ...slow, params: { id } }),
+        first.call('POST /v1/lost-payments/{id}/keep', id, { shares }),
+        second.call('POST /v1/lost-payments/{id}/refund', id),
       ])
       const isKept = keeping.status === 'fulfilled'
       expect(isKept ? refunding : keeping).toMatchObject({ reason: { code: 'ILLEGAL_TRANSITION' } })
       expect((await paymentOf(market(), id))?.refunded ?? 0).toBe(isKept ? 0 : 1_000)
       kept += Number(isKept)
     }
-    expect(
-      (await first.call('GET /v1/balances/{id}', { params: { id: shares[0]?.sellerId ?? 0 } }))
-        .adjusted,
-    ).toEqual(usd(kept * 1_000))
+    expect((await first.call('GET /v1/balances/{id}', shares[0]?.sellerId ?? 0)).adjusted).toEqual(
+      usd(kept * 1_000),
+    )
   })
 
   it('a decision that was interrupted still waits, and only the same one ends it [Y24]', async () => {
@@ -81,20 +77,16 @@ export function lostPaymentRules(market: () => OfficeMarket): void {
     await advanceLost(newCall(), await findLost(newCall(), id), 'keeping', { credits })
     expect(await listed()).toMatchObject([{ id, state: 'keeping' }])
     expect((await auditOf(market())).differences).toMatchObject([{ subject: id }])
-    expect(
-      await codeOf(first.call('POST /v1/lost-payments/{id}/refund', { ...slow, params: { id } })),
-    ).toBe('ILLEGAL_TRANSITION')
+    expect(await codeOf(first.call('POST /v1/lost-payments/{id}/refund', id))).toBe(
+      'ILLEGAL_TRANSITION',
+    )
     const others = { shares: [{ sellerId: 0, amount: 800 }] }
-    expect(
-      await codeOf(
-        first.call('POST /v1/lost-payments/{id}/keep', { ...slow, params: { id }, body: others }),
-      ),
-    ).toBe('ILLEGAL_TRANSITION')
-    await first.call('POST /v1/lost-payments/{id}/keep', { ...slow, params: { id } })
+    expect(await codeOf(first.call('POST /v1/lost-payments/{id}/keep', id, others))).toBe(
+      'ILLEGAL_TRANSITION',
+    )
+    await first.call('POST /v1/lost-payments/{id}/keep', id)
     expect(await said('lost-payments', 'keep', id)).toContain('was kept already')
-    expect(
-      (await first.call('GET /v1/balances/{id}', { params: { id: sellerId } })).adjusted,
-    ).toEqual(usd(800))
+    expect((await first.call('GET /v1/balances/{id}', sellerId)).adjusted).toEqual(usd(800))
   })
 
   it('a seller who still has the order is not credited again, and loses it to a refund [Y24]', async () => {
@@ -108,22 +100,16 @@ export function lostPaymentRules(market: () => OfficeMarket): void {
       await office.productGroups[0]?.bookSale(sale, withDeadline())
     }
     await run('settle')
-    const { owed } = await first.call('GET /v1/balances/{id}', { params: { id: item.sellerId } })
+    const { owed } = await first.call('GET /v1/balances/{id}', item.sellerId)
     expect(await listed()).toMatchObject(
       [1, 2].map(() => ({ toCredit: usd(0), shares: [], lines: [{ hasOrder: true }] })),
     )
-    await first.call('POST /v1/lost-payments/{id}/keep', { ...slow, params: { id: kept } })
-    await first.call('POST /v1/lost-payments/{id}/refund', {
-      ...slow,
-      params: { id: refunded },
-      body: { restock: true },
-    })
-    expect(
-      (await first.call('GET /v1/balances/{id}', { params: { id: item.sellerId } })).owed,
-    ).toEqual(usd(owed.amount / 2))
-    expect(
-      (await first.call('GET /v1/items/{id}', { params: { id: item.id } })).item,
-    ).toMatchObject({ quantity: 3 })
+    await first.call('POST /v1/lost-payments/{id}/keep', kept)
+    await first.call('POST /v1/lost-payments/{id}/refund', refunded, { restock: true })
+    expect((await first.call('GET /v1/balances/{id}', item.sellerId)).owed).toEqual(
+      usd(owed.amount / 2),
+    )
+    expect((await first.call('GET /v1/items/{id}', item.id)).item).toMatchObject({ quantity: 3 })
     expect((await auditOf(market())).differences).toEqual([])
     expect(await said('refund', kept)).toContain('counted 2 ×')
   })

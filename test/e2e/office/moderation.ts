@@ -1,6 +1,5 @@
 /** Reports, hiding items, and suspending and deleting accounts, through the office. */
 import { expect, it, onTestFinished } from 'vitest'
-import { slow } from '../../../office/api/client.ts'
 import { password } from '../../../operations/demo/people.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
 import { send } from '../../rest/http.ts'
@@ -27,55 +26,32 @@ export function moderationRules(market: () => OfficeMarket): void {
     expect(await reported()).toMatchObject([{ ...by, item: { name: fake.name } }, by])
     expect((await first.call('GET /v1/overview')).waiting.reports).toBeGreaterThanOrEqual(2)
 
-    expect(
-      await codeOf(
-        first.call('POST /v1/items/{id}/hide', {
-          ...slow,
-          params: { id: fake.id },
-          body: { reason: ' ' },
-        }),
-      ),
-    ).toBe('INVALID_ARGUMENT')
+    expect(await codeOf(first.call('POST /v1/items/{id}/hide', fake.id, { reason: ' ' }))).toBe(
+      'INVALID_ARGUMENT',
+    )
     const key = { idempotencyKey: 'hide' }
     const hidden = { id: fake.id, hidden: { by: 'item', reason } }
-    const answer = await first.call('POST /v1/items/{id}/hide', {
-      ...slow,
-      params: { id: fake.id },
-      body: { reason },
-      ...key,
-    })
+    const answer = await first.call('POST /v1/items/{id}/hide', fake.id, { reason }, key)
     expect(answer).toMatchObject({ items: [hidden], reportsClosed: 1 })
     expect(await codeOf(buyCart(buyer))).toBe('OUT_OF_STOCK')
     const { items } = await first.call('GET /v1/items', {
-      query: { which: 'hidden', sellerId: fake.sellerId },
+      which: 'hidden',
+      sellerId: fake.sellerId,
     })
     expect(items).toMatchObject([hidden])
-    expect(
-      await first.call('POST /v1/items/{id}/dismiss-reports', { ...slow, params: { id: fine.id } }),
-    ).toEqual({ reportsClosed: 1 })
+    expect(await first.call('POST /v1/items/{id}/dismiss-reports', fine.id)).toEqual({
+      reportsClosed: 1,
+    })
     expect(await reported()).toEqual([])
 
-    await first.call('POST /v1/items/{id}/unhide', { ...slow, params: { id: fake.id } })
+    await first.call('POST /v1/items/{id}/unhide', fake.id)
     // A late repeat hides nothing.
-    await second.call('POST /v1/items/{id}/hide', {
-      ...slow,
-      params: { id: fake.id },
-      body: { reason },
-      ...key,
-    })
+    await second.call('POST /v1/items/{id}/hide', fake.id, { reason }, key)
     expect((await buyCart(buyer)).state).toBe('completed')
-    expect(
-      await codeOf(
-        first.call('POST /v1/items/{id}/hide', {
-          ...slow,
-          params: { id: '4-999999' },
-          body: { reason },
-        }),
-      ),
-    ).toBe('ITEM_NOT_FOUND')
-    const { actions } = await second.call('GET /v1/accounts/{role}/{id}', {
-      params: { role: 'seller', id: fake.sellerId },
-    })
+    expect(await codeOf(first.call('POST /v1/items/{id}/hide', '4-999999', { reason }))).toBe(
+      'ITEM_NOT_FOUND',
+    )
+    const { actions } = await second.call('GET /v1/accounts/{role}/{id}', 'seller', fake.sellerId)
     expect(actions.items).toMatchObject([
       { action: 'unhide item' },
       { action: 'dismiss reports', subject: `item ${fine.id}` },
@@ -91,22 +67,12 @@ export function moderationRules(market: () => OfficeMarket): void {
       putUp(seller, { ...listing, options: [{ name: 'Size', value }] })
     const [{ id }] = [await inSize('S'), await inSize('M')]
     const hidden = async () =>
-      (await first.call('GET /v1/items/{id}', { params: { id } })).variants.map(
-        (one) => one.hidden?.by,
-      )
-    await first.call('POST /v1/items/{id}/hide', { ...slow, params: { id }, body: { reason } })
+      (await first.call('GET /v1/items/{id}', id)).variants.map((one) => one.hidden?.by)
+    await first.call('POST /v1/items/{id}/hide', id, { reason })
     expect(await hidden()).toEqual(['item', undefined])
-    await first.call('POST /v1/items/{id}/hide', {
-      ...slow,
-      params: { id },
-      body: { reason, wholeListing: true },
-    })
+    await first.call('POST /v1/items/{id}/hide', id, { reason, wholeListing: true })
     expect(await hidden()).toEqual(['item', 'item'])
-    await first.call('POST /v1/items/{id}/unhide', {
-      ...slow,
-      params: { id },
-      body: { wholeListing: true },
-    })
+    await first.call('POST /v1/items/{id}/unhide', id, { wholeListing: true })
     expect(await hidden()).toEqual([undefined, undefined])
   })
 
@@ -117,20 +83,17 @@ export function moderationRules(market: () => OfficeMarket): void {
     const account = { role: 'seller', id: sellerId } as const
     const suspended = { id: sellerId, standing: 'suspended', reason, isUntold: false }
     expect(
-      await first.call('POST /v1/accounts/{role}/{id}/suspend', {
-        params: account,
-        body: { reason },
+      await first.call('POST /v1/accounts/{role}/{id}/suspend', account.role, account.id, {
+        reason,
       }),
     ).toMatchObject(suspended)
     expect(await codeOf(buyer.getItem(id))).toBe('ITEM_NOT_FOUND')
-    const { items } = await first.call('GET /v1/accounts', {
-      query: { role: 'seller', which: 'suspended' },
-    })
+    const { items } = await first.call('GET /v1/accounts', { role: 'seller', which: 'suspended' })
     expect(items).toContainEqual(expect.objectContaining(suspended))
     expect(
-      await codeOf(first.call('POST /v1/accounts/{role}/{id}/approve', { params: account })),
+      await codeOf(first.call('POST /v1/accounts/{role}/{id}/approve', account.role, account.id)),
     ).toBe('ILLEGAL_TRANSITION')
-    await second.call('POST /v1/accounts/{role}/{id}/reinstate', { params: account })
+    await second.call('POST /v1/accounts/{role}/{id}/reinstate', account.role, account.id)
     expect((await buyer.getItem(id)).quantity).toBe(5)
   })
 
@@ -138,9 +101,7 @@ export function moderationRules(market: () => OfficeMarket): void {
     const { first, report } = market()
     const [seller, buyer] = [await newSeller(report), await newBuyer(report)]
     const { id: itemId, sellerId } = await putUp(seller)
-    await first.call('POST /v1/accounts/{role}/{id}/delete', {
-      params: { role: 'seller', id: sellerId },
-    })
+    await first.call('POST /v1/accounts/{role}/{id}/delete', 'seller', sellerId)
     expect(await codeOf(buyer.getItem(itemId))).toBe('ITEM_NOT_FOUND')
 
     const { id, username } = await buyer.me()
@@ -151,23 +112,20 @@ export function moderationRules(market: () => OfficeMarket): void {
       const kept = (await first.call('GET /v1/outbox')).items.find((one) => one.mail?.to === to)
       expect(kept).toMatchObject({ account: { username }, isGivenUp: false })
     })
-    expect(
-      (await first.call('PUT /v1/buyers/{id}/tier', { params: { id }, body: { tier: 'premium' } }))
-        .tier,
-    ).toBe('premium')
-    await first.call('POST /v1/accounts/{role}/{id}/suspend', {
-      params: account,
-      body: { reason: `${username} cheats.` },
+    expect((await first.call('PUT /v1/buyers/{id}/tier', id, { tier: 'premium' })).tier).toBe(
+      'premium',
+    )
+    await first.call('POST /v1/accounts/{role}/{id}/suspend', account.role, account.id, {
+      reason: `${username} cheats.`,
     })
-    await first.call('POST /v1/accounts/{role}/{id}/delete', {
-      params: account,
-      body: { note: `${username} has asked.` },
+    await first.call('POST /v1/accounts/{role}/{id}/delete', account.role, account.id, {
+      note: `${username} has asked.`,
     })
     const isErased = async () =>
-      (await first.call('GET /v1/accounts/{role}/{id}', { params: account })).account.deletion ===
-      'done'
+      (await first.call('GET /v1/accounts/{role}/{id}', account.role, account.id)).account
+        .deletion === 'done'
     await until(isErased, 'the account is erased', seldom)
-    const left = await first.call('GET /v1/accounts/{role}/{id}', { params: account })
+    const left = await first.call('GET /v1/accounts/{role}/{id}', account.role, account.id)
     expect(left.actions.items).toHaveLength(3)
     expect(JSON.stringify([left, await first.call('GET /v1/outbox')])).not.toContain(username)
   })
@@ -190,9 +148,9 @@ export function outageRules(market: () => OfficeMarket): void {
         headers: { 'Content-Type': 'application/json', Authorization: `Bearer ${first.token}` },
         body: JSON.stringify({ reason }),
       }),
-      first.call('GET /v1/search', { query: { text: shop.name } }),
+      first.call('GET /v1/search', { text: shop.name }),
       first.call('GET /v1/overview'),
-      first.call('GET /v1/accounts/{role}/{id}', { params: account }),
+      first.call('GET /v1/accounts/{role}/{id}', account.role, account.id),
       first.call('GET /v1/mails'),
     ])
     await dying.close(0)
@@ -201,9 +159,7 @@ export function outageRules(market: () => OfficeMarket): void {
     expect([overview.missing.length, detail.missing.length, due.missing.length]).toEqual([4, 2, 1])
     const confirmation = { kind: 'confirm', account: { username: shop.name }, isStuck: false }
     expect(due.items.find(({ kind }) => kind === 'confirm')).toMatchObject(confirmation)
-    const { items } = await first.call('GET /v1/actions', {
-      query: { role: 'seller', accountId: account.id },
-    })
+    const { items } = await first.call('GET /v1/actions', { role: 'seller', accountId: account.id })
     expect(items).toMatchObject([{ action: 'suspend account', isDone: false }])
 
     // The others would do it, too, but a new one looks sooner.
@@ -211,7 +167,7 @@ export function outageRules(market: () => OfficeMarket): void {
     onTestFinished(() => next.close(0))
     await startAgain(market(), 'products-0', 'buyer-0')
     const isTold = async () =>
-      !(await first.call('GET /v1/accounts/{role}/{id}', { params: account })).account.isUntold
+      !(await first.call('GET /v1/accounts/{role}/{id}', account.role, account.id)).account.isUntold
     await until(isTold, 'the products group is told', seldom)
     expect(await codeOf(buyer.getItem(shop.itemId))).toBe('ITEM_NOT_FOUND')
   })

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
 import { usualRules } from '../../../buyer/config.ts'
-import { slow } from '../../../office/api/client.ts'
 import { existingCluster } from '../../../operations/cluster/cluster.ts'
 import { noMemory } from '../../../operations/cluster/notices/decide.ts'
 import { portsOf } from '../../../operations/cluster/notices/duty.ts'
@@ -40,13 +39,13 @@ export function noticeRules(market: () => OfficeMarket): void {
     // This return is the seller's to answer.
     await ask()
     await shopper.client.reportItem(shop.itemId, 'A fake!')
-    await first.call('PATCH /v1/settings', { body: { sellersNeedApproval: true } })
+    await first.call('PATCH /v1/settings', { sellersNeedApproval: true })
     const username = uniqueName('s')
     const seller = {
       role: 'seller',
       id: (await (await newSeller(report, username)).me()).id,
     } as const
-    await first.call('PATCH /v1/settings', { body: { sellersNeedApproval: false } })
+    await first.call('PATCH /v1/settings', { sellersNeedApproval: false })
     await useRules(rule('purchase.units == 2', 'review'))
     const { client } = await newShopper(market())
     const purchase = await begin(client, shop.itemId, 2)
@@ -72,19 +71,10 @@ export function noticeRules(market: () => OfficeMarket): void {
     const logged = await machineOf(market()).readLog()
     expect(logged).toMatchObject([{ isSent: true, ids: expect.arrayContaining(waiting) }])
 
-    await first.call('PATCH /v1/orders/{id}/returns/{number}', {
-      params: { id: id, number: 1 },
-      body: { state: 'declined' },
-    })
-    await first.call('POST /v1/accounts/{role}/{id}/approve', { params: seller })
-    await first.call('POST /v1/items/{id}/dismiss-reports', {
-      ...slow,
-      params: { id: shop.itemId },
-    })
-    await first.call('POST /v1/purchases/{id}/review', {
-      params: { id: purchase.id },
-      body: { approve: false },
-    })
+    await first.call('PATCH /v1/orders/{id}/returns/{number}', id, 1, { state: 'declined' })
+    await first.call('POST /v1/accounts/{role}/{id}/approve', seller.role, seller.id)
+    await first.call('POST /v1/items/{id}/dismiss-reports', shop.itemId)
+    await first.call('POST /v1/purchases/{id}/review', purchase.id, { approve: false })
     await outcomeOf(client, purchase)
     await useRules(readFileSync(usualRules, 'utf8'))
     expect((await idsIn(market())).filter((one) => waiting.includes(one))).toEqual([])
@@ -110,10 +100,7 @@ export function failedRefundNotices(market: () => OfficeMarket): void {
   it('a refund that fails is found with its amount [Z7]', async () => {
     const { purchaseId, id } = await ordered(market(), { units: 1 })
     await voidByHand(market(), purchaseId)
-    await market().first.call('POST /v1/orders/{id}/refunds', {
-      params: { id },
-      body: { amount: 300 },
-    })
+    await market().first.call('POST /v1/orders/{id}/refunds', id, { amount: 300 })
     await eventually(async () => expect(await idsIn(market())).toContain(`refund ${id}.300`))
   })
 }

@@ -10,9 +10,7 @@ import type { OfficeMarket } from './fixture.ts'
 
 export function orderDecisionRules(market: () => OfficeMarket): void {
   const waiting = async (trouble: OrderTrouble): Promise<number[]> =>
-    (await market().first.call('GET /v1/orders', { query: { waiting: trouble } })).items.map(
-      ({ id }) => id,
-    )
+    (await market().first.call('GET /v1/orders', { waiting: trouble })).items.map(({ id }) => id)
 
   it('an appeal waits for the operator, whose decision counts once [J15, J17, X9]', async () => {
     const { first, second } = market()
@@ -23,7 +21,6 @@ export function orderDecisionRules(market: () => OfficeMarket): void {
     expect(await waiting('claim')).toContain(id)
     expect((await first.call('GET /v1/overview')).waiting.claims).toBeGreaterThan(0)
 
-    const params = { id, number: 1 }
     const verdict = {
       state: 'refunded',
       verdict: 'The photo shows it.',
@@ -32,18 +29,18 @@ export function orderDecisionRules(market: () => OfficeMarket): void {
     const key = { idempotencyKey: `verdict-${id}` }
     await Promise.all(
       [first, second].map((at) =>
-        at.call('PATCH /v1/orders/{id}/returns/{number}', { params, body: verdict, ...key }),
+        at.call('PATCH /v1/orders/{id}/returns/{number}', id, 1, verdict, key),
       ),
     )
-    expect(
-      await codeOf(first.call('PATCH /v1/orders/{id}/returns/{number}', { params, body: verdict })),
-    ).toBe('NOT_RETURNABLE')
+    expect(await codeOf(first.call('PATCH /v1/orders/{id}/returns/{number}', id, 1, verdict))).toBe(
+      'NOT_RETURNABLE',
+    )
     await untilRepaid(repaid, 2_500)
     expect((await shop.client.getOrder(id)).returns).toMatchObject([
       { state: 'refunded', byOperator: true, appeal: 'It came so.', verdict: verdict.verdict },
     ])
     expect([(await waiting('claim')).includes(id), await shop.forSale()]).toEqual([false, 8])
-    const { items } = await first.call('GET /v1/actions', { query: { limit: 100 } })
+    const { items } = await first.call('GET /v1/actions', { limit: 100 })
     expect(
       items.filter(({ subject, isDone }) => isDone && subject === `order ${id}`),
     ).toMatchObject([{ operator: 'olga', action: 'accept return', note: 'return 1' }])
@@ -51,9 +48,8 @@ export function orderDecisionRules(market: () => OfficeMarket): void {
 
   it("the operator's refusal cannot be appealed [J15]", async () => {
     const { id, repaid, change } = await orderWithReturn(market())
-    await market().first.call('PATCH /v1/orders/{id}/returns/{number}', {
-      params: { id: id, number: 1 },
-      body: { state: 'declined' },
+    await market().first.call('PATCH /v1/orders/{id}/returns/{number}', id, 1, {
+      state: 'declined',
     })
     expect((await change({ stage: 'appealed' })).code).toBe('NOT_RETURNABLE')
     expect(await repaid()).toEqual([0, 0])
@@ -63,27 +59,18 @@ export function orderDecisionRules(market: () => OfficeMarket): void {
     const { first } = market()
     const terms = termsOf(500, 400)
     const { shop, purchaseId, id, repaid } = await ordered(market(), { units: 3, terms })
-    await first.call('POST /v1/orders/{id}/refunds', {
-      params: { id },
-      body: { amount: 300, remark: 'For the wait.' },
-    })
-    await first.call('POST /v1/orders/{id}/refunds', {
-      params: { id },
-      body: { open: shop.units(1).lines, restock: true },
+    await first.call('POST /v1/orders/{id}/refunds', id, { amount: 300, remark: 'For the wait.' })
+    await first.call('POST /v1/orders/{id}/refunds', id, {
+      open: shop.units(1).lines,
+      restock: true,
     })
     await untilRepaid(repaid, 2_700)
-    expect(
-      (await first.call('GET /v1/purchases/{id}', { params: { id: purchaseId } })).purchase
-        .refundable,
-    ).toEqual(usd(4_600))
-    expect(
-      (
-        await first.call('POST /v1/purchases/{id}/refunds', {
-          params: { id: purchaseId },
-          body: {},
-        })
-      ).total,
-    ).toEqual(usd(4_600))
+    expect((await first.call('GET /v1/purchases/{id}', purchaseId)).purchase.refundable).toEqual(
+      usd(4_600),
+    )
+    expect((await first.call('POST /v1/purchases/{id}/refunds', purchaseId, {})).total).toEqual(
+      usd(4_600),
+    )
     await untilRepaid(repaid, 7_300)
     expect(await shop.forSale()).toBe(8)
   })

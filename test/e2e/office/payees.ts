@@ -12,10 +12,7 @@ export async function newPayee({ report, first }: OfficeMarket, amount: number, 
   const client = await newSeller(report, name)
   const { id } = await client.me()
   if (hasBank) await client.setBankAccount(bank)
-  await first.call('POST /v1/balances/{id}/adjustments', {
-    params: { id },
-    body: { amount, reason: 'A gift.' },
-  })
+  await first.call('POST /v1/balances/{id}/adjustments', id, { amount, reason: 'A gift.' })
   /** Available, in transit and paid out, as the seller sees them. */
   const places = async (): Promise<number[]> => {
     const { available, inTransit, paidOut } = await client.balance()

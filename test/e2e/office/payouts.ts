@@ -17,9 +17,7 @@ export function payoutRules(market: () => OfficeMarket): void {
   it('two operators at once pay once, and only one gets the file [M11]', async () => {
     const { first, second } = market()
     const payee = await newPayee(market(), 1_250)
-    const both = await Promise.all(
-      [first, second].map((at) => at.call('POST /v1/payout-runs', { body: {} })),
-    )
+    const both = await Promise.all([first, second].map((at) => at.call('POST /v1/payout-runs', {})))
     expect(await payee.places()).toEqual([0, 1_250, 0])
     expect(both.map(({ run }) => run.total.payouts).sort()).toEqual([0, 1])
     const id = both.find(({ nothingToPay }) => nothingToPay === null)?.run.id ?? ''
@@ -29,38 +27,30 @@ export function payoutRules(market: () => OfficeMarket): void {
     })
 
     const fetched = await Promise.allSettled(
-      [first, second].map((at) => at.call('POST /v1/payout-runs/{id}/file', { params: { id } })),
+      [first, second].map((at) => at.call('POST /v1/payout-runs/{id}/file', id)),
     )
     expect(fetched.filter(({ status }) => status === 'rejected')).toMatchObject([
       { reason: { code: 'PAYOUT_REFUSED', detail: expect.stringContaining('fetched by olga at') } },
     ])
-    const { fetches } = await second.call('GET /v1/payout-runs/{id}', { params: { id } })
+    const { fetches } = await second.call('GET /v1/payout-runs/{id}', id)
     expect(fetches).toMatchObject([{ operator: 'olga' }])
     const [again, key] = [{ lastFetch: fetches[0]?.serial }, { idempotencyKey: 'again' }]
-    const file = await first.call('POST /v1/payout-runs/{id}/file', {
-      params: { id },
-      body: again,
-      ...key,
-    })
-    expect(
-      await second.call('POST /v1/payout-runs/{id}/file', { params: { id }, body: again, ...key }),
-    ).toEqual(file)
-    expect(
-      await codeOf(second.call('POST /v1/payout-runs/{id}/file', { params: { id }, body: again })),
-    ).toBe('PAYOUT_REFUSED')
+    const file = await first.call('POST /v1/payout-runs/{id}/file', id, again, key)
+    expect(await second.call('POST /v1/payout-runs/{id}/file', id, again, key)).toEqual(file)
+    expect(await codeOf(second.call('POST /v1/payout-runs/{id}/file', id, again))).toBe(
+      'PAYOUT_REFUSED',
+    )
     expect(file.text).toBe(
       '\ufeffid,holder,account,bank code,amount,currency\r\n' +
         `${id}-${payee.id},"'=Zoë, ""Ltd""",'000123456789,'01100,12.50,USD\r\n`,
     )
 
     const paid = await Promise.all(
-      [first, second].map((at) =>
-        at.call('POST /v1/payout-runs/{id}/paid', { params: { id }, body: { reference } }),
-      ),
+      [first, second].map((at) => at.call('POST /v1/payout-runs/{id}/paid', id, { reference })),
     )
     expect(paid.map(({ marked }) => marked).sort()).toEqual([0, 1])
     expect(await payee.places()).toEqual([0, 0, 1_250])
-    await expect(first.call('POST /v1/payout-runs/{id}/file', { params: { id } })).rejects.toThrow(
+    await expect(first.call('POST /v1/payout-runs/{id}/file', id)).rejects.toThrow(
       'has no open payouts',
     )
   })
@@ -70,26 +60,26 @@ export function payoutRules(market: () => OfficeMarket): void {
     const payee = await newPayee(market(), 500)
     const key = { idempotencyKey: 'run' }
     const [one, other] = await Promise.all(
-      [first, second].map((at) => at.call('POST /v1/payout-runs', { body: {}, ...key })),
+      [first, second].map((at) => at.call('POST /v1/payout-runs', {}, key)),
     )
-    await first.call('POST /v1/balances/{id}/adjustments', {
-      params: { id: payee.id },
-      body: { amount: 70, reason: 'More.' },
+    await first.call('POST /v1/balances/{id}/adjustments', payee.id, {
+      amount: 70,
+      reason: 'More.',
     })
-    expect([
-      other?.run,
-      (await second.call('POST /v1/payout-runs', { body: {}, ...key })).run,
-    ]).toEqual([one?.run, one?.run])
-    expect(
-      await codeOf(second.call('POST /v1/payout-runs', { body: { minimum: 2 }, ...key })),
-    ).toBe('IDEMPOTENCY_MISMATCH')
+    expect([other?.run, (await second.call('POST /v1/payout-runs', {}, key)).run]).toEqual([
+      one?.run,
+      one?.run,
+    ])
+    expect(await codeOf(second.call('POST /v1/payout-runs', { minimum: 2 }, key))).toBe(
+      'IDEMPOTENCY_MISMATCH',
+    )
     expect(await payee.places()).toEqual([70, 500, 0])
 
     const byKey = async () => (await json('payouts', 'run', '--key', 'March')).run
     const made = await byKey()
     expect([made.total.amount, await byKey()]).toEqual([usd(70), made])
     for (const id of [one?.run.id, made.id])
-      await first.call('POST /v1/payout-runs/{id}/paid', { params: { id }, body: byHand })
+      await first.call('POST /v1/payout-runs/{id}/paid', id, byHand)
   })
 
   it('a payout that bounces after it was paid waits for a bank account [M12]', async () => {
@@ -145,9 +135,7 @@ export function payoutRules(market: () => OfficeMarket): void {
     expect(made.leftOut).toContainEqual(why(small.id, 'below_minimum'))
     expect(made.leftOut).toContainEqual(why(bankless.id, 'no_bank_account'))
     await moved.client.setBankAccount({ ...bank, number: '5544332211' })
-    expect(
-      (await first.call('GET /v1/payout-runs/{id}', { params: { id } })).warnings,
-    ).toContainEqual(
+    expect((await first.call('GET /v1/payout-runs/{id}', id)).warnings).toContainEqual(
       expect.objectContaining({ payoutId: `${id}-${dropped.id}`, why: 'recently_changed' }),
     )
     await said('payouts', 'cancel', `${id}-${dropped.id}`, '--reason', 'Not yet.')
@@ -183,14 +171,12 @@ export function payoutRules(market: () => OfficeMarket): void {
     expect(await moved.places()).toEqual([2_000, 0, 0])
     expect(await said('payouts', 'show', id)).toMatch(/cancelled +2 payouts totalling 30\.00 USD/)
     expect(await said('balances')).toMatch(/19\.99 USD to 2 sellers.*has just changed/s)
-    await first.call('POST /v1/balances/{id}/release', {
-      params: { id: moved.id },
-      body: { number: '5544332211' },
-    })
+    await first.call('POST /v1/balances/{id}/release', moved.id, { number: '5544332211' })
     expect(await run('payouts', 'show', 'R000000000')).toMatchObject(refused(4, 'no run'))
-    await first.call('POST /v1/payout-runs/{id}/paid', {
-      params: { id: (await first.call('POST /v1/payout-runs', { body: {} })).run.id },
-      body: byHand,
-    })
+    await first.call(
+      'POST /v1/payout-runs/{id}/paid',
+      (await first.call('POST /v1/payout-runs', {})).run.id,
+      byHand,
+    )
   })
 }

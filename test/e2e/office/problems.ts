@@ -59,7 +59,8 @@ export function problemRules(market: () => OfficeMarket): void {
     await stripe.refundPayment({ ...refund, checkoutId }, newDeadline())
     account.refundInDashboard(await paid('pForeign'), 300)
     account.dispute(await paid('pDisputed'))
-    const listed = async () => (await office.call('GET /v1/payment-problems', slow)).items
+    const listed = async () =>
+      (await office.call('GET /v1/payment-problems', undefined, slow)).items
     const kinds = async () => (await listed()).map((one) => `${one.purchaseId} ${one.kind}`).sort()
     const idOf = async (purchaseId: string) =>
       (await listed()).find((one) => one.purchaseId === purchaseId)?.id ?? ''
@@ -67,11 +68,9 @@ export function problemRules(market: () => OfficeMarket): void {
     expect(await kinds()).toEqual([...others, 'pRefunded refund_pending'])
     expect((await office.call('GET /v1/overview')).waiting.paymentProblems).toBe(3)
     const id = await idOf('pRefunded')
-    expect(
-      await codeOf(
-        office.call('POST /v1/payment-problems/{id}/pay-again', { ...slow, params: { id } }),
-      ),
-    ).toBe('NOT_REFUNDABLE')
+    expect(await codeOf(office.call('POST /v1/payment-problems/{id}/pay-again', id))).toBe(
+      'NOT_REFUNDABLE',
+    )
 
     account.endRefund(id, 'failed')
     for (const [name, value] of Object.entries(standIn.variables)) vi.stubEnv(name, value)
@@ -79,19 +78,17 @@ export function problemRules(market: () => OfficeMarket): void {
     const payAgain = () => said('payment-problems', 'pay-again', id)
     expect(await payAgain()).toContain('The buyer is not paid yet.')
     expect(await payAgain()).toContain('nothing more is paid')
-    await office.call('POST /v1/payment-problems/{id}/pay-again', { ...slow, params: { id } })
+    await office.call('POST /v1/payment-problems/{id}/pay-again', id)
     expect(account.books().find((one) => one.checkoutId === checkoutId)?.refunds).toHaveLength(2)
     account.endRefund(await idOf('pRefunded'), 'succeeded')
     expect(await kinds()).toEqual(others)
 
-    await office.call('POST /v1/payment-problems/{id}/dismiss', {
-      ...slow,
-      params: { id: await idOf('pForeign') },
-      body: { note: 'Adjusted.' },
+    await office.call('POST /v1/payment-problems/{id}/dismiss', await idOf('pForeign'), {
+      note: 'Adjusted.',
     })
     expect(await kinds()).toEqual(['pDisputed dispute'])
     expect((await office.call('GET /v1/actions')).items[0]).toMatchObject({ note: 'Adjusted.' })
-    expect(await market().first.call('GET /v1/payment-problems', slow)).toEqual({
+    expect(await market().first.call('GET /v1/payment-problems', undefined, slow)).toEqual({
       provider: 'mock',
       items: [],
     })
@@ -102,7 +99,7 @@ export function problemRules(market: () => OfficeMarket): void {
     const checkoutId = await paid('pFailing', testCards.failingRefunds)
     const refund = { reference: 'rTwo', paymentReference: 'pFailing', amount: usd(500) }
     await stripe.refundPayment({ ...refund, checkoutId }, newDeadline())
-    const { items } = await office.call('GET /v1/payment-problems', slow)
+    const { items } = await office.call('GET /v1/payment-problems', undefined, slow)
     const id = items.find(({ purchaseId }) => purchaseId === 'pFailing')?.id ?? ''
     expect(await run('payment-problems', 'pay-again', id)).toMatchObject({
       ...refused(5, 'has failed at Stripe again'),

@@ -21,7 +21,7 @@ import type { OfficeMarket } from './fixture.ts'
 export function purchaseRules(market: () => OfficeMarket): void {
   const untilRefunded = (id: string, amount: number): Promise<void> =>
     eventually(async () => {
-      const { purchase } = await market().first.call('GET /v1/purchases/{id}', { params: { id } })
+      const { purchase } = await market().first.call('GET /v1/purchases/{id}', id)
       expect(purchase.refunds.filter(({ state }) => state !== 'completed')).toEqual([])
       expect((await paymentOf(market(), id))?.refunded).toBe(amount)
     })
@@ -30,9 +30,7 @@ export function purchaseRules(market: () => OfficeMarket): void {
     const { first } = market()
     const { shop, shopper, purchaseId } = await placed(market())
     const [seller, buyer] = [{ username: shop.name }, await shopper.client.me()]
-    const { purchase, orders, facts } = await first.call('GET /v1/purchases/{id}', {
-      params: { id: purchaseId },
-    })
+    const { purchase, orders, facts } = await first.call('GET /v1/purchases/{id}', purchaseId)
     expect(purchase).toMatchObject({
       buyer: { username: buyer.username },
       lines: [{ seller, quantity: 3 }],
@@ -43,45 +41,38 @@ export function purchaseRules(market: () => OfficeMarket): void {
     expect(facts).toContainEqual({ name: 'purchase.units', value: '3' })
 
     const start = shop.name.slice(0, -1).toUpperCase()
-    expect((await first.call('GET /v1/search', { query: { text: start } })).accounts).toMatchObject(
-      [seller],
-    )
+    expect((await first.call('GET /v1/search', { text: start })).accounts).toMatchObject([seller])
     expect(
-      (await first.call('GET /v1/search', { query: { text: `${buyer.id}` } })).accounts.map(
+      (await first.call('GET /v1/search', { text: `${buyer.id}` })).accounts.map(
         (one) => one.username,
       ),
     ).toContain(buyer.username)
     await giveAddress(market(), shop.client, `${shop.name}@xn--mller-kva.de`)
     expect(
-      (await first.call('GET /v1/search', { query: { text: `${shop.name}@müller.de` } })).accounts,
+      (await first.call('GET /v1/search', { text: `${shop.name}@müller.de` })).accounts,
     ).toMatchObject([seller])
-    expect((await first.call('GET /v1/search', { query: { text: purchaseId } })).purchases).toEqual(
-      [purchase],
+    expect((await first.call('GET /v1/search', { text: purchaseId })).purchases).toEqual([purchase])
+    expect((await first.call('GET /v1/search', { text: `#${orders[0]?.id}` })).orders).toEqual(
+      orders,
     )
-    expect(
-      (await first.call('GET /v1/search', { query: { text: `#${orders[0]?.id}` } })).orders,
-    ).toEqual(orders)
-    const [item] = (await first.call('GET /v1/search', { query: { text: shop.itemId } })).items
-    expect(
-      (await first.call('GET /v1/search', { query: { text: item?.name ?? '' } })).items[0],
-    ).toMatchObject({ id: shop.itemId, seller })
+    const [item] = (await first.call('GET /v1/search', { text: shop.itemId })).items
+    expect((await first.call('GET /v1/search', { text: item?.name ?? '' })).items[0]).toMatchObject(
+      { id: shop.itemId, seller },
+    )
     const nothing = { accounts: [], items: [], purchases: [], orders: [], missing: [] }
     // A number of one repeated digit would resemble some of the random names.
     for (const text of ['%', 'nobody@example.com', '99-999999', '918273645091827']) {
-      expect(await first.call('GET /v1/search', { query: { text } })).toEqual(nothing)
+      expect(await first.call('GET /v1/search', { text })).toEqual(nothing)
     }
     // Too large for an id, so its words are searched for. A random name may begin with 99.
-    expect(
-      (await first.call('GET /v1/search', { query: { text: '99-999999999999999' } })).missing,
-    ).toEqual([])
-    expect(
-      await first.call('GET /v1/accounts/{role}/{id}', { params: { role: 'buyer', id: buyer.id } }),
-    ).toMatchObject({
+    expect((await first.call('GET /v1/search', { text: '99-999999999999999' })).missing).toEqual([])
+    expect(await first.call('GET /v1/accounts/{role}/{id}', 'buyer', buyer.id)).toMatchObject({
       purchases: { items: [purchase] },
       orders: { items: orders },
     })
     const { days, total } = await first.call('GET /v1/overview', {
-      query: { days: 7, timeZone: 'Asia/Tokyo' },
+      days: 7,
+      timeZone: 'Asia/Tokyo',
     })
     expect([days.length, days[0]?.purchases]).toEqual([7, 0])
     expect(total.amount.amount).toBeGreaterThanOrEqual(3_700)
@@ -93,50 +84,37 @@ export function purchaseRules(market: () => OfficeMarket): void {
     const request = { ...shop.units(2), restock: true, note: 'Asked by phone.' }
     const key = { idempotencyKey: 'two' }
     const made = await Promise.all(
-      [first, second].map((one) =>
-        one.call('POST /v1/purchases/{id}/refunds', { params: { id }, body: request, ...key }),
-      ),
+      [first, second].map((one) => one.call('POST /v1/purchases/{id}/refunds', id, request, key)),
     )
     await untilRefunded(id, 2_200)
-    const late = await second.call('POST /v1/purchases/{id}/refunds', {
-      params: { id },
-      body: request,
-      ...key,
-    })
+    const late = await second.call('POST /v1/purchases/{id}/refunds', id, request, key)
     expect(made.map((one) => one.id)).toEqual([late.id, late.id])
     expect(
-      await codeOf(
-        second.call('POST /v1/purchases/{id}/refunds', {
-          params: { id },
-          body: shop.units(1),
-          ...key,
-        }),
-      ),
+      await codeOf(second.call('POST /v1/purchases/{id}/refunds', id, shop.units(1), key)),
     ).toBe('IDEMPOTENCY_MISMATCH')
-    expect(
-      await codeOf(
-        second.call('POST /v1/purchases/{id}/refunds', { params: { id }, body: shop.units(2) }),
-      ),
-    ).toBe('NOT_REFUNDABLE')
+    expect(await codeOf(second.call('POST /v1/purchases/{id}/refunds', id, shop.units(2)))).toBe(
+      'NOT_REFUNDABLE',
+    )
     expect(await shop.forSale()).toBe(9)
     expect((await shop.orders())[0]?.lines).toMatchObject([{ open: 1, cancelled: 2 }])
 
-    expect(
-      await second.call('POST /v1/purchases/{id}/refunds', { params: { id }, body: {} }),
-    ).toMatchObject({ total: usd(1_500), postage: usd(500) })
-    expect(
-      await codeOf(first.call('POST /v1/purchases/{id}/refunds', { params: { id }, body: {} })),
-    ).toBe('NOT_REFUNDABLE')
+    expect(await second.call('POST /v1/purchases/{id}/refunds', id, {})).toMatchObject({
+      total: usd(1_500),
+      postage: usd(500),
+    })
+    expect(await codeOf(first.call('POST /v1/purchases/{id}/refunds', id, {}))).toBe(
+      'NOT_REFUNDABLE',
+    )
     await untilRefunded(id, 3_700)
     expect(await shop.forSale()).toBe(9)
     const accountId = (await shopper.client.me()).id
     const entry = { operator: 'olga', action: 'refund', subject: `purchase ${id}`, isDone: true }
-    expect(
-      (await first.call('GET /v1/actions', { query: { role: 'buyer', accountId } })).items,
-    ).toMatchObject([
-      { ...entry, note: 'all that was left' },
-      { ...entry, note: `2 units (${shop.itemId}=2), to be sold again: Asked by phone.` },
-    ])
+    expect((await first.call('GET /v1/actions', { role: 'buyer', accountId })).items).toMatchObject(
+      [
+        { ...entry, note: 'all that was left' },
+        { ...entry, note: `2 units (${shop.itemId}=2), to be sold again: Asked by phone.` },
+      ],
+    )
   })
 
   it('of two operators who make the same refund, the second must say so [R11]', async () => {
@@ -148,22 +126,19 @@ export function purchaseRules(market: () => OfficeMarket): void {
         () => 'made',
         ({ code }) => code,
       )
-    await first.call('POST /v1/orders/{id}/refunds', { params: { id }, body: amount, ...key })
-    expect(
-      await codeOf(second.call('POST /v1/orders/{id}/refunds', { params: { id }, body: amount })),
-    ).toBe('ALREADY_REFUNDED')
-    await second.call('POST /v1/orders/{id}/refunds', {
-      params: { id },
-      body: { ...amount, again: true },
-    })
-    await second.call('POST /v1/orders/{id}/refunds', { params: { id }, body: amount, ...key })
-    await second.call('POST /v1/orders/{id}/refunds', { params: { id }, body: { amount: 100 } })
+    await first.call('POST /v1/orders/{id}/refunds', id, amount, key)
+    expect(await codeOf(second.call('POST /v1/orders/{id}/refunds', id, amount))).toBe(
+      'ALREADY_REFUNDED',
+    )
+    await second.call('POST /v1/orders/{id}/refunds', id, { ...amount, again: true })
+    await second.call('POST /v1/orders/{id}/refunds', id, amount, key)
+    await second.call('POST /v1/orders/{id}/refunds', id, { amount: 100 })
     await untilRepaid(repaid, 700)
     const both = [first, second].map((one, note) =>
       outcome(
-        one.call('POST /v1/purchases/{id}/refunds', {
-          params: { id: purchaseId },
-          body: { ...shop.units(1), note: `Mail ${note}` },
+        one.call('POST /v1/purchases/{id}/refunds', purchaseId, {
+          ...shop.units(1),
+          note: `Mail ${note}`,
         }),
       ),
     )
@@ -181,25 +156,17 @@ export function purchaseRules(market: () => OfficeMarket): void {
     const { id } = await shopper.client.buy(await shopper.client.cart(), goodCard)
     await one.send(`POST /v1/orders/${(await one.orders())[0]?.id}/shipments`)
     const postageOf = [String((await one.client.me()).id)]
-    expect(
-      (await first.call('POST /v1/purchases/{id}/refunds', { params: { id }, body: { postageOf } }))
-        .total,
-    ).toEqual(usd(500))
+    expect((await first.call('POST /v1/purchases/{id}/refunds', id, { postageOf })).total).toEqual(
+      usd(500),
+    )
     const lines = [...one.units(2).lines, ...other.units(2).lines]
     expect(
-      await codeOf(
-        first.call('POST /v1/purchases/{id}/refunds', {
-          params: { id },
-          body: { lines, postageOf },
-        }),
-      ),
+      await codeOf(first.call('POST /v1/purchases/{id}/refunds', id, { lines, postageOf })),
     ).toBe('NOT_REFUNDABLE')
 
     const request = { lines, restock: true, note: 'Private words.' }
     const both = await Promise.allSettled(
-      [first, second].map((at) =>
-        at.call('POST /v1/purchases/{id}/refunds', { params: { id }, body: request }),
-      ),
+      [first, second].map((at) => at.call('POST /v1/purchases/{id}/refunds', id, request)),
     )
     expect(both.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected'])
     await untilRefunded(id, 4_500)
@@ -209,9 +176,7 @@ export function purchaseRules(market: () => OfficeMarket): void {
       { lines: [{ open: 1, cancelled: 2 }], refunded: usd(2_000) },
     ])
     expect(JSON.stringify(await shopper.client.getPurchase(id))).not.toContain('Private')
-    expect(
-      (await first.call('GET /v1/purchases/{id}', { params: { id } })).purchase.refundable,
-    ).toEqual(usd(2_500))
+    expect((await first.call('GET /v1/purchases/{id}', id)).purchase.refundable).toEqual(usd(2_500))
   })
 }
 
@@ -225,26 +190,22 @@ export function reviewRules(market: () => OfficeMarket): void {
       const waiting = await begin(client, shop.itemId, 2)
       const { id } = waiting
       expect((await first.call('GET /v1/overview')).waiting.reviews).toBeGreaterThan(0)
-      const { items } = await first.call('GET /v1/purchases', { query: { which: 'review' } })
+      const { items } = await first.call('GET /v1/purchases', { which: 'review' })
       const screening = { rule: 'my rule', limit: { at: expect.any(String) } }
       expect(items.find((one) => one.id === id)).toMatchObject({ screening })
-      expect(
-        await codeOf(first.call('POST /v1/purchases/{id}/refunds', { params: { id }, body: {} })),
-      ).toBe('NOT_REFUNDABLE')
+      expect(await codeOf(first.call('POST /v1/purchases/{id}/refunds', id, {}))).toBe(
+        'NOT_REFUNDABLE',
+      )
       for (const at of [first, second])
-        await at.call('POST /v1/purchases/{id}/review', {
-          params: { id },
-          body: { approve },
-          idempotencyKey: id,
-        })
-      expect(
-        await codeOf(
-          first.call('POST /v1/purchases/{id}/review', { params: { id }, body: { approve } }),
-        ),
-      ).toBe('ILLEGAL_TRANSITION')
-      const { actions } = await first.call('GET /v1/accounts/{role}/{id}', {
-        params: { role: 'buyer', id: (await client.me()).id },
-      })
+        await at.call('POST /v1/purchases/{id}/review', id, { approve }, { idempotencyKey: id })
+      expect(await codeOf(first.call('POST /v1/purchases/{id}/review', id, { approve }))).toBe(
+        'ILLEGAL_TRANSITION',
+      )
+      const { actions } = await first.call(
+        'GET /v1/accounts/{role}/{id}',
+        'buyer',
+        (await client.me()).id,
+      )
       const { state } = await outcomeOf(client, waiting)
       return `${actions.items.map(({ action }) => action)}: ${state}`
     }

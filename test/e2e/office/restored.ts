@@ -50,23 +50,19 @@ export function restoreRules(
 
   it('payouts are locked until the lost ones are entered [M13]', async () => {
     const early = await newPayee(market(), 300)
-    const older = (await market().first.call('POST /v1/payout-runs', { body: {} })).run.id
+    const older = (await market().first.call('POST /v1/payout-runs', {})).run.id
     const [one, other] = [await newPayee(market(), 123_450), await newPayee(market(), 700)]
     await storePhotos(early)
     const backup = join(temporaryFolder(), 'backup.gz')
     expect(await market().agoraMeanwhile(['backup', backup])).toMatchObject({ status: 0 })
     const late = await newPayee(market(), 50)
-    const lost = (await market().first.call('POST /v1/payout-runs', { body: {} })).run.id
-    const { text, amount } = await market().first.call('POST /v1/payout-runs/{id}/file', {
-      params: { id: lost },
-    })
+    const lost = (await market().first.call('POST /v1/payout-runs', {})).run.id
+    const { text, amount } = await market().first.call('POST /v1/payout-runs/{id}/file', lost)
     await restore(backup)
 
     const { first } = market()
     expect(await run('payouts', 'run')).toMatchObject(refused(5, 'restored from a backup'))
-    expect(
-      await codeOf(first.call('POST /v1/payout-runs/{id}/file', { params: { id: older } })),
-    ).toBe('PAYOUTS_LOCKED')
+    expect(await codeOf(first.call('POST /v1/payout-runs/{id}/file', older))).toBe('PAYOUTS_LOCKED')
     expect(await said('overview')).toContain('payouts are locked')
     expect(await said('payouts', 'lock')).toMatch(new RegExp(`enter-file.*${older}.*in doubt`, 's'))
 
@@ -85,36 +81,28 @@ export function restoreRules(
     expect(stdout).toContain('Entered 1 payout of 1234.50 USD. Known already: 1.')
     expect(stdout).toContain('Ignored columns: holder, account')
     const repeated = await first.call('POST /v1/payout-lock/files', {
-      body: {
-        base64: Buffer.from(text).toString('base64'),
-        total: amount.amount,
-        reference,
-      },
+      base64: Buffer.from(text).toString('base64'),
+      total: amount.amount,
+      reference,
     })
     expect(repeated).toMatchObject({ entered: { payouts: 0 }, known: 2 })
 
     expect(await run('payouts', 'unlock')).toMatchObject(refused(2, '--yes'))
     expect(await said('payouts', 'unlock', '--yes')).toMatch(/not locked.*Look each up/s)
     expect(await enterFile('1242.00')).toMatchObject(refused(5, 'balances adjust'))
-    expect((await first.call('POST /v1/payout-runs', { body: {} })).run.total.payouts).toBe(0)
-    expect(await first.call('GET /v1/balances/{id}', { params: { id: one.id } })).toMatchObject({
+    expect((await first.call('POST /v1/payout-runs', {})).run.total.payouts).toBe(0)
+    expect(await first.call('GET /v1/balances/{id}', one.id)).toMatchObject({
       owed: usd(0),
       paidOut: usd(123_450),
     })
-    await expect(
-      first.call('POST /v1/payout-runs/{id}/file', { params: { id: older } }),
-    ).rejects.toThrow('from before a restore')
+    await expect(first.call('POST /v1/payout-runs/{id}/file', older)).rejects.toThrow(
+      'from before a restore',
+    )
     const doubtful = `${older}-${early.id}`
     await expect(
-      first.call('POST /v1/payouts/{id}/cancelled', {
-        params: { id: doubtful },
-        body: { reason: 'Lost.' },
-      }),
+      first.call('POST /v1/payouts/{id}/cancelled', doubtful, { reason: 'Lost.' }),
     ).rejects.toThrow('paid twice')
-    await first.call('POST /v1/payouts/{id}/paid', {
-      params: { id: doubtful },
-      body: { reference },
-    })
+    await first.call('POST /v1/payouts/{id}/paid', doubtful, { reference })
     expect(await first.call('GET /v1/payout-lock')).toMatchObject({
       isLocked: false,
       runsInDoubt: [],

@@ -2,7 +2,7 @@
 import { Secret, URI } from 'otpauth'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { password } from '../../../operations/demo/people.ts'
-import { type OfficeClient, slow } from '../../../office/api/client.ts'
+import type { OfficeClient } from '../../../office/api/client.ts'
 import type { ServedOffice } from '../../../office/server/serve.ts'
 import { settingsOf } from '../../stripe/account.ts'
 import { anywhere, filesHolding } from '../../system/rest/leaks.ts'
@@ -27,18 +27,18 @@ export function totpRules(market: () => OfficeMarket): void {
   async function newOperator() {
     const { first, offices } = market()
     const login = { username: uniqueName('o'), password }
-    await first.call('POST /v1/operators', { ...slow, body: login })
+    await first.call('POST /v1/operators', login)
     const [own, other] = [clientOf(lenient), clientOf(offices[1])]
     onTestFinished(async () => {
       for (const client of [own, other]) client.close()
-      await first.call('DELETE /v1/operators/{username}', { params: { username: login.username } })
+      await first.call('DELETE /v1/operators/{username}', login.username)
     })
     for (const client of [own, other]) await client.login(login)
     return { login, own, other }
   }
 
   async function recordOf(client: OfficeClient, count: number): Promise<string[]> {
-    const { items } = await client.call('GET /v1/actions', { query: { limit: count } })
+    const { items } = await client.call('GET /v1/actions', { limit: count })
     return items.map(({ operator, action, subject }) => `${operator}: ${action}, ${subject}`)
   }
 
@@ -50,7 +50,7 @@ export function totpRules(market: () => OfficeMarket): void {
     const { first, wrong } = codesOf(totpSecret)
     const request = { password, totpSecret, totpCode: first }
     const turnOn = (changed: object) =>
-      codeOf(own.call('POST /v1/me/totp/on', { ...slow, body: { ...request, ...changed } }))
+      codeOf(own.call('POST /v1/me/totp/on', { ...request, ...changed }))
     expect(await turnOn({ password: 'a guess' })).toBe('WRONG_PASSWORD')
     expect(await turnOn({ totpCode: wrong })).toBe('WRONG_TOTP_CODE')
     expect(await turnOn({ totpSecret: 'AAAA' })).toBe('INVALID_ARGUMENT')
@@ -58,11 +58,11 @@ export function totpRules(market: () => OfficeMarket): void {
 
     // The code of a late repeat no longer fits.
     for (const totpCode of [first, wrong]) {
-      const changed = await own.call('POST /v1/me/totp/on', {
-        ...slow,
-        body: { ...request, totpCode },
-        idempotencyKey: 'once',
-      })
+      const changed = await own.call(
+        'POST /v1/me/totp/on',
+        { ...request, totpCode },
+        { idempotencyKey: 'once' },
+      )
       expect(changed).toMatchObject({ hasTotp: true })
     }
     expect(await turnOn({})).toBe('ILLEGAL_TRANSITION')
@@ -127,15 +127,9 @@ export function totpRules(market: () => OfficeMarket): void {
     const { login, own, other } = await newOperator()
     const { next: totpCode } = await turnOnCodes(own, password)
     const change = { currentPassword: password, newPassword: 'a ladder for seven ducks' }
-    expect(await codeOf(own.call('POST /v1/me/password', { ...slow, body: change }))).toBe(
-      'TOTP_REQUIRED',
-    )
+    expect(await codeOf(own.call('POST /v1/me/password', change))).toBe('TOTP_REQUIRED')
     for (const _ of [1, 2]) {
-      await own.call('POST /v1/me/password', {
-        ...slow,
-        body: { ...change, totpCode },
-        idempotencyKey: 'once',
-      })
+      await own.call('POST /v1/me/password', { ...change, totpCode }, { idempotencyKey: 'once' })
     }
     const again = other.login({ ...login, password: change.newPassword })
     expect(await codeOf(again)).toBe('TOTP_REQUIRED')
@@ -146,37 +140,31 @@ export function totpRules(market: () => OfficeMarket): void {
     const { next, wrong } = await turnOnCodes(own, password)
     const added = { username: uniqueName('o'), password }
     const add = (code: object) =>
-      own.call('POST /v1/operators', {
-        ...slow,
-        body: { ...added, ...code },
-        idempotencyKey: 'once',
-      })
+      own.call('POST /v1/operators', { ...added, ...code }, { idempotencyKey: 'once' })
     expect(await codeOf(add({}))).toBe('TOTP_REQUIRED')
     expect(await codeOf(add({ totpCode: wrong }))).toBe('WRONG_TOTP_CODE')
     for (const _ of [1, 2]) await add({ totpCode: next })
-    expect(
-      await codeOf(own.call('POST /v1/operators', { ...slow, body: { ...added, totpCode: next } })),
-    ).toBe('WRONG_TOTP_CODE')
-    await own.call('DELETE /v1/operators/{username}', { params: { username: added.username } })
+    expect(await codeOf(own.call('POST /v1/operators', { ...added, totpCode: next }))).toBe(
+      'WRONG_TOTP_CODE',
+    )
+    await own.call('DELETE /v1/operators/{username}', added.username)
   })
 
   it('are turned off with the password and a code [X9]', async () => {
     const { login, own, other } = await newOperator()
     const { next, wrong } = await turnOnCodes(own, password)
     const turnOff = (changed: object) =>
-      own.call('POST /v1/me/totp/off', {
-        ...slow,
-        body: { password, totpCode: next, ...changed },
-        idempotencyKey: 'once',
-      })
+      own.call(
+        'POST /v1/me/totp/off',
+        { password, totpCode: next, ...changed },
+        { idempotencyKey: 'once' },
+      )
     expect(await codeOf(turnOff({ password: 'a guess' }))).toBe('WRONG_PASSWORD')
     expect(await codeOf(turnOff({ totpCode: wrong }))).toBe('WRONG_TOTP_CODE')
     for (const _ of [1, 2]) expect(await turnOff({})).toMatchObject({ hasTotp: false })
-    expect(
-      await codeOf(
-        own.call('POST /v1/me/totp/off', { ...slow, body: { password, totpCode: next } }),
-      ),
-    ).toBe('ILLEGAL_TRANSITION')
+    expect(await codeOf(own.call('POST /v1/me/totp/off', { password, totpCode: next }))).toBe(
+      'ILLEGAL_TRANSITION',
+    )
     await other.login(login)
     const { username } = login
     expect(await recordOf(own, 2)).toEqual(
@@ -204,13 +192,9 @@ export function totpRules(market: () => OfficeMarket): void {
       const { office, username } = await atLiveOffice()
       const before = await recordOf(office, 1)
       const actions = [
-        () => office.call('POST /v1/payout-runs', { body: {} }),
-        () => office.call('PATCH /v1/settings', { body: { sellersNeedApproval: false } }),
-        () =>
-          office.call('POST /v1/operators', {
-            ...slow,
-            body: { username: uniqueName('o'), password },
-          }),
+        () => office.call('POST /v1/payout-runs', {}),
+        () => office.call('PATCH /v1/settings', { sellersNeedApproval: false }),
+        () => office.call('POST /v1/operators', { username: uniqueName('o'), password }),
         () => office.call('GET /v1/outbox'),
       ]
       for (const action of actions) {
@@ -221,13 +205,7 @@ export function totpRules(market: () => OfficeMarket): void {
       }
       expect(await recordOf(office, 1)).toEqual(before)
       expect(
-        await codeOf(
-          office.call('POST /v1/items/{id}/hide', {
-            ...slow,
-            params: { id: '1-999999' },
-            body: { reason: 'Fake' },
-          }),
-        ),
+        await codeOf(office.call('POST /v1/items/{id}/hide', '1-999999', { reason: 'Fake' })),
       ).toBe('ITEM_NOT_FOUND')
     })
 
@@ -239,20 +217,15 @@ export function totpRules(market: () => OfficeMarket): void {
       const request = { password, totpSecret, totpCode: codesOf(totpSecret).first }
       for (const given of [{}, { setupCode: await codeFor(olga.username) }]) {
         await expect(
-          office.call('POST /v1/me/totp/on', { ...slow, body: { ...request, ...given } }),
+          office.call('POST /v1/me/totp/on', { ...request, ...given }),
         ).rejects.toMatchObject({
           errors: [{ path: 'setupCode' }],
         })
       }
-      await office.call('POST /v1/me/totp/on', {
-        ...slow,
-        body: { ...request, setupCode: await codeFor(username) },
-      })
-      expect(
-        await codeOf(
-          office.call('POST /v1/payout-runs/{id}/finish', { params: { id: 'R7K2M9XQ4T' } }),
-        ),
-      ).toBe('PAYOUT_NOT_FOUND')
+      await office.call('POST /v1/me/totp/on', { ...request, setupCode: await codeFor(username) })
+      expect(await codeOf(office.call('POST /v1/payout-runs/{id}/finish', 'R7K2M9XQ4T'))).toBe(
+        'PAYOUT_NOT_FOUND',
+      )
     })
   })
 }

@@ -19,7 +19,7 @@ export function dashboardRules(market: () => StripeMarket): void {
   })
   afterAll(() => office?.close())
 
-  const run = () => office.call('POST /v1/payout-runs', { body: {} })
+  const run = () => office.call('POST /v1/payout-runs', {})
 
   async function orderAt(shop: Shop) {
     const id = (await shop.orders())[0]?.id ?? 0
@@ -61,21 +61,15 @@ export function dashboardRules(market: () => StripeMarket): void {
     refund(500)
     await run()
     expect((await shop.client.balance()).inTransit).toEqual(usd(0))
-    const { items } = await office.call('GET /v1/orders', { query: { waiting: 'dispute' } })
+    const { items } = await office.call('GET /v1/orders', { waiting: 'dispute' })
     expect(items.find((one) => one.id === id)).toMatchObject({
       lines: [{ open: 1 }],
       disputes: [{ isRefund: true, unsettled: usd(500) }],
     })
     await expect(
-      office.call('POST /v1/orders/{id}/dispute', {
-        params: { id },
-        body: { borneBy: 'other-order' },
-      }),
+      office.call('POST /v1/orders/{id}/dispute', id, { borneBy: 'other-order' }),
     ).rejects.toThrow('cannot be')
-    await office.call('POST /v1/orders/{id}/dispute', {
-      params: { id },
-      body: { borneBy: 'seller' },
-    })
+    await office.call('POST /v1/orders/{id}/dispute', id, { borneBy: 'seller' })
     expect([(await settled()).refunded, atStripe()]).toEqual([usd(500), 500])
     await shop.client.shipOrder(id)
     await eventually(async () => expect((await figuresOf(shop.client)).available).toBe(3_150))
@@ -127,14 +121,11 @@ export function dashboardRules(market: () => StripeMarket): void {
     expect([(await other.settled()).refunded, atStripe()]).toEqual([usd(1_000), 1_000])
     await shop.client.refundOrder(id, { amount: usd(1_000) })
     expect([(await settled()).owed, atStripe()]).toEqual([usd(1_000), 1_000])
-    await expect(office.call('POST /v1/orders/{id}/repayment', { params: { id } })).rejects.toThrow(
+    await expect(office.call('POST /v1/orders/{id}/repayment', id)).rejects.toThrow(
       'must first decide',
     )
-    await office.call('POST /v1/orders/{id}/dispute', {
-      params: { id },
-      body: { borneBy: 'other-order' },
-    })
-    await office.call('POST /v1/orders/{id}/repayment', { params: { id } })
+    await office.call('POST /v1/orders/{id}/dispute', id, { borneBy: 'other-order' })
+    await office.call('POST /v1/orders/{id}/repayment', id)
     expect([(await settled()).refunded, atStripe()]).toEqual([usd(1_000), 2_000])
   })
 
@@ -152,22 +143,16 @@ export function dashboardRules(market: () => StripeMarket): void {
     await run()
     expect((await other.settled()).disputes).toMatchObject([{ state: 'lost', amount: usd(100) }])
     expect((await settled()).disputes).toMatchObject([{ state: 'lost', amount: usd(400) }])
-    await office.call('POST /v1/orders/{id}/refunds', { params: { id }, body: { amount: 500 } })
+    await office.call('POST /v1/orders/{id}/refunds', id, { amount: 500 })
     expect([await settled(), atStripe()]).toMatchObject([
       { refunded: usd(400), owed: usd(100) },
       500,
     ])
-    await office.call('POST /v1/orders/{id}/dispute', {
-      params: { id },
-      body: { borneBy: 'seller' },
-    })
-    await office.call('POST /v1/orders/{id}/dispute', {
-      params: { id: other.id },
-      body: { borneBy: 'other-order' },
-    })
-    await office.call('POST /v1/orders/{id}/repayment', {
-      params: { id },
-      body: { isPaidElsewhere: true, reference: 'In the Dashboard' },
+    await office.call('POST /v1/orders/{id}/dispute', id, { borneBy: 'seller' })
+    await office.call('POST /v1/orders/{id}/dispute', other.id, { borneBy: 'other-order' })
+    await office.call('POST /v1/orders/{id}/repayment', id, {
+      isPaidElsewhere: true,
+      reference: 'In the Dashboard',
     })
     const refunded = [(await settled()).refunded, (await other.settled()).refunded]
     expect([refunded, atStripe()]).toEqual([[usd(500), usd(0)], 500])
@@ -184,21 +169,14 @@ export function dashboardRules(market: () => StripeMarket): void {
       { refunded: usd(2_000), owed: usd(2_000), disputes: [{ state: 'lost', isGuess: true }] },
       2_500,
     ])
-    await office.call('POST /v1/orders/{id}/dispute', {
-      params: { id },
-      body: { borneBy: 'seller' },
-    })
-    await office.call('POST /v1/orders/{id}/repayment', { params: { id } })
+    await office.call('POST /v1/orders/{id}/dispute', id, { borneBy: 'seller' })
+    await office.call('POST /v1/orders/{id}/repayment', id)
     expect([(await settled()).refunded, atStripe()]).toEqual([usd(4_000), 4_500])
   })
 
   it('leaves nothing for the audit to find, once it is dismissed [E7]', async () => {
-    for (const { id } of (await office.call('GET /v1/payment-problems', slow)).items) {
-      await office.call('POST /v1/payment-problems/{id}/dismiss', {
-        ...slow,
-        params: { id },
-        body: {},
-      })
+    for (const { id } of (await office.call('GET /v1/payment-problems', undefined, slow)).items) {
+      await office.call('POST /v1/payment-problems/{id}/dismiss', id, {})
     }
     const { status, stdout } = await market().agoraMeanwhile(['audit'])
     expect(status, stdout).toBe(0)

@@ -25,7 +25,7 @@ export function disputeRules(market: () => StripeMarket): void {
   })
   afterAll(() => office?.close())
 
-  const run = () => office.call('POST /v1/payout-runs', { body: {} })
+  const run = () => office.call('POST /v1/payout-runs', {})
 
   /** Two units at 20.00, whose payment is disputed when the shipped ones could be paid out. */
   async function disputed(shipped: number) {
@@ -91,9 +91,7 @@ export function disputeRules(market: () => StripeMarket): void {
     expect(await codeOf(shop.client.shipOrder(id))).toBe('ORDER_NOT_OPEN')
     await eventually(async () => expect(await figuresOf(shop.client)).toEqual({}))
     expect([await shop.forSale(), refundedAtStripe()]).toEqual([10, 0])
-    expect((await office.call('GET /v1/orders', { query: { waiting: 'dispute' } })).items).toEqual(
-      [],
-    )
+    expect((await office.call('GET /v1/orders', { waiting: 'dispute' })).items).toEqual([])
   })
 
   it.each([
@@ -107,17 +105,13 @@ export function disputeRules(market: () => StripeMarket): void {
       await run()
       expect(await paidOut()).toBe(0)
       expect((await office.call('GET /v1/overview')).waiting.lostDisputes).toBe(1)
-      expect(
-        (await office.call('GET /v1/orders', { query: { waiting: 'dispute' } })).items,
-      ).toMatchObject([
+      expect((await office.call('GET /v1/orders', { waiting: 'dispute' })).items).toMatchObject([
         { id, lines: [{ shipped: 1, cancelled: 1 }], disputes: [{ unsettled: usd(2_000) }] },
       ])
-      await office.call('POST /v1/orders/{id}/dispute', { params: { id }, body: { borneBy } })
-      expect(
-        await codeOf(
-          office.call('POST /v1/orders/{id}/dispute', { params: { id }, body: { borneBy } }),
-        ),
-      ).toBe('NOT_REFUNDABLE')
+      await office.call('POST /v1/orders/{id}/dispute', id, { borneBy })
+      expect(await codeOf(office.call('POST /v1/orders/{id}/dispute', id, { borneBy }))).toBe(
+        'NOT_REFUNDABLE',
+      )
       await eventually(async () => expect((await shop.client.balance()).pending).toEqual(usd(0)))
       await run()
       expect([await paidOut(), refundedAtStripe()]).toEqual([paid, 0])
@@ -141,10 +135,7 @@ export function disputeRules(market: () => StripeMarket): void {
     const { shop, shopper, id, purchaseId, close, settled, refundedAtStripe } = await disputed(1)
     close('lost')
     await run()
-    await office.call('POST /v1/orders/{id}/dispute', {
-      params: { id },
-      body: { borneBy: 'seller' },
-    })
+    await office.call('POST /v1/orders/{id}/dispute', id, { borneBy: 'seller' })
     expect((await settled()).refunded).toEqual(usd(4_000))
     close('won')
     await run()
@@ -187,21 +178,16 @@ export function disputeRules(market: () => StripeMarket): void {
       })
     await shop.client.refundOrder(id, { amount: usd(300) })
     await untilFailed(1)
-    expect(
-      await office.call('POST /v1/orders/{id}/repayment', { params: { id }, body: {} }),
-    ).toMatchObject({ refunding: usd(300) })
+    expect(await office.call('POST /v1/orders/{id}/repayment', id, {})).toMatchObject({
+      refunding: usd(300),
+    })
     await untilFailed(2)
     close('won')
     const reference = 'Transfer 2027-0142'
-    expect(
-      await codeOf(
-        office.call('POST /v1/orders/{id}/repayment', { params: { id }, body: { reference } }),
-      ),
-    ).toBe('INVALID_ARGUMENT')
-    await office.call('POST /v1/orders/{id}/repayment', {
-      params: { id },
-      body: { isPaidElsewhere: true, reference },
-    })
+    expect(await codeOf(office.call('POST /v1/orders/{id}/repayment', id, { reference }))).toBe(
+      'INVALID_ARGUMENT',
+    )
+    await office.call('POST /v1/orders/{id}/repayment', id, { isPaidElsewhere: true, reference })
     await eventually(async () =>
       expect(await shopper.client.getOrder(id)).toMatchObject({
         refunded: usd(300),
@@ -222,20 +208,12 @@ export function disputeRules(market: () => StripeMarket): void {
       const order = await shopper.client.getOrder(id)
       expect(order).toMatchObject({ refunded: usd(0), bounced: amount, repayments: [bounced] })
     })
-    await expect(
-      office.call('POST /v1/orders/{id}/repayment', { params: { id }, body: {} }),
-    ).rejects.toThrow('has come back to Stripe')
-    await office.call('POST /v1/payment-problems/{id}/dismiss', {
-      ...slow,
-      params: { id: problemId },
-      body: {},
-    })
+    await expect(office.call('POST /v1/orders/{id}/repayment', id, {})).rejects.toThrow(
+      'has come back to Stripe',
+    )
+    await office.call('POST /v1/payment-problems/{id}/dismiss', problemId, {})
     expect(await shopper.client.getOrder(id)).toMatchObject({ refunded: usd(0), bounced: amount })
-    await office.call('POST /v1/payment-problems/{id}/dismiss', {
-      ...slow,
-      params: { id: problemId },
-      body: { reference },
-    })
+    await office.call('POST /v1/payment-problems/{id}/dismiss', problemId, { reference })
     expect(await shopper.client.getOrder(id)).toMatchObject({
       refunded: amount,
       repayments: [bounced, { outcome: 'recorded', reference }],
@@ -243,14 +221,9 @@ export function disputeRules(market: () => StripeMarket): void {
   })
 
   it('leaves nothing for the audit to find, once the lost ones are dismissed [E7]', async () => {
-    const { items } = await office.call('GET /v1/payment-problems', slow)
+    const { items } = await office.call('GET /v1/payment-problems', undefined, slow)
     expect(items.map(({ kind }) => kind)).toEqual(Array(4).fill('dispute'))
-    for (const { id } of items)
-      await office.call('POST /v1/payment-problems/{id}/dismiss', {
-        ...slow,
-        params: { id },
-        body: {},
-      })
+    for (const { id } of items) await office.call('POST /v1/payment-problems/{id}/dismiss', id, {})
     const { status, stdout } = await market().agoraMeanwhile(['audit'])
     expect(status, stdout).toBe(0)
   })

@@ -87,10 +87,7 @@ export function deskMoneyTests(visit: () => Visit): void {
     await press(page, 'Save bank account')
     await see(page, 'DE89 3704 0044 0532 0130 00')
 
-    await office.call('PUT /v1/balances/{id}/commission', {
-      params: { id: (await seller.me()).id },
-      body: { percent: 10 },
-    })
+    await office.call('PUT /v1/balances/{id}/commission', (await seller.me()).id, { percent: 10 })
     await follow(page, 'Back to finances')
     const mug = await putUp('Mug')
     const [shipped, open] = [await order([mug], 3), await order([mug], 1)]
@@ -99,12 +96,11 @@ export function deskMoneyTests(visit: () => Visit): void {
     await seeLater(page, 'pending → available')
     await expect.poll(textOf(page, '.balance')).toMatch(/Pending \$8.00 .* Available \$13.99 /)
 
-    await office.call('POST /v1/payout-runs', { body: {} })
+    await office.call('POST /v1/payout-runs', {})
     await seeLater(page, 'available → in transit')
     const [payout] = (await seller.listPayouts()).items
-    await office.call('POST /v1/payouts/{id}/bounced', {
-      params: { id: payout?.id ?? '' },
-      body: { reason: 'The account is <closed>.' },
+    await office.call('POST /v1/payouts/{id}/bounced', payout?.id ?? '', {
+      reason: 'The account is <closed>.',
     })
     await seeLater(page, 'A payout was returned.')
     await page.getByRole('region', { name: 'Payouts' }).getByText('is <closed>.').waitFor()

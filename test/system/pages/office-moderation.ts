@@ -106,8 +106,7 @@ export function moderationTests(visit: () => Visit): void {
   it('declines and approves a new seller, suspends and reinstates the account [X4, X6, X9]', async () => {
     const office = await officeClient(visit())
     onTestFinished(
-      async () =>
-        void (await office.call('PATCH /v1/settings', { body: { sellersNeedApproval: false } })),
+      async () => void (await office.call('PATCH /v1/settings', { sellersNeedApproval: false })),
     )
     const name = newUsername()
     const original = await newSeller(visit().cluster.report, `The ${name}`)

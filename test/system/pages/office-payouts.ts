@@ -73,9 +73,9 @@ export function payoutTests(visit: () => Visit): void {
     const seller = await newSeller(visit().cluster.report, name)
     if (hasBank) await giveBankAccount(seller)
     const { id } = await seller.me()
-    await office.call('POST /v1/balances/{id}/adjustments', {
-      params: { id },
-      body: { amount, reason: 'Sales of the summer fair' },
+    await office.call('POST /v1/balances/{id}/adjustments', id, {
+      amount,
+      reason: 'Sales of the summer fair',
     })
     return { seller, name, id }
   }
@@ -141,9 +141,7 @@ export function payoutTests(visit: () => Visit): void {
       .waitFor()
     await page.getByRole('dialog').getByRole('button', { name: 'Download again' }).click()
     await look(page, 'office-run-file-again')
-    expect(
-      (await office.call('GET /v1/payout-runs/{id}', { params: { id: run?.id ?? '' } })).fetches,
-    ).toHaveLength(1)
+    expect((await office.call('GET /v1/payout-runs/{id}', run?.id ?? '')).fetches).toHaveLength(1)
     await page.getByLabel('The bank will get only one copy').check()
     expect(await downloaded(page, () => confirm(page, 'Download again'))).toEqual(file)
     await press(page, /^Replace: /)
@@ -189,11 +187,11 @@ export function payoutTests(visit: () => Visit): void {
   it('offers to finish an interrupted run, and marks one payout as paid [M11]', async () => {
     const office = await officeClient(visit())
     const { seller, name } = await owed(office, 500_000)
-    const { run } = await office.call('POST /v1/payout-runs', { body: { minimum: 500_000 } })
+    const { run } = await office.call('POST /v1/payout-runs', { minimum: 500_000 })
     const page = await openOffice(visit())
     await see(page, /\d payouts? open/)
     // With one products group and few sellers, a run is a single command. So only this says so.
-    const detail = await office.call('GET /v1/payout-runs/{id}', { params: { id: run.id } })
+    const detail = await office.call('GET /v1/payout-runs/{id}', run.id)
     await page.route(`**/v1/payout-runs/${run.id}`, (route) =>
       route.fulfill({ json: { ...detail, run: { ...run, isComplete: false } } }),
     )

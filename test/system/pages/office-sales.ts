@@ -1,6 +1,5 @@
 /** What an operator does in the office about purchases and orders. */
 import { expect, it } from 'vitest'
-import { slow } from '../../../office/api/client.ts'
 import { goodCard, usd } from '../../../operations/demo/people.ts'
 import { begin, cardNumber, offer, outcomeOf } from '../../e2e/checkout/market.ts'
 import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
@@ -136,10 +135,7 @@ export function salesTests(visit: () => Visit): void {
     await see(page, 'For the scratch.')
     await expect.poll(() => buyer.getOrder(id)).toMatchObject({ refunded: usd(1_400) })
 
-    await (await officeClient(visit())).call('POST /v1/orders/{id}/refunds', {
-      params: { id },
-      body: { amount: 200 },
-    })
+    await (await officeClient(visit())).call('POST /v1/orders/{id}/refunds', id, { amount: 200 })
     await press(page, 'Refund')
     await page.getByLabel('An amount').fill('2')
     await page.getByRole('dialog').getByRole('button', { name: 'Refund $2.00' }).click()
@@ -180,10 +176,8 @@ export function salesTests(visit: () => Visit): void {
     const good = await buyer.startPurchase(await buyer.cart(), goodCard)
     // Until its units are reserved, it has no name to be found by.
     await expect.poll(() => buyer.getPurchase(good.id)).toMatchObject({ state: 'review' })
-    await (await officeClient(visit())).call('POST /v1/items/{id}/hide', {
-      ...slow,
-      params: { id: item.id },
-      body: { reason: 'It is plastic.' },
+    await (await officeClient(visit())).call('POST /v1/items/{id}/hide', item.id, {
+      reason: 'It is plastic.',
     })
     await search(page, good.id)
     await see(page, 'Results for')
@@ -211,7 +205,8 @@ export function salesTests(visit: () => Visit): void {
     await press(page, '365 days')
     await page.getByText('The days as a table').click()
     const { days } = await (await officeClient(visit())).call('GET /v1/overview', {
-      query: { days: 7, timeZone },
+      days: 7,
+      timeZone,
     })
     const { date = '', amount } = days.findLast(({ purchases }) => purchases > 0) ?? {}
     const day = new Date(date).toLocaleDateString('en-US', { dateStyle: 'medium', timeZone: 'UTC' })

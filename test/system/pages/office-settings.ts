@@ -35,7 +35,7 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     const shop = await newBuyer(visit().cluster.report)
     onTestFinished(async () => {
       await office.call('DELETE /v1/settings/logo')
-      await office.call('PATCH /v1/settings', { body: { name: '', colour: '', categories: [] } })
+      await office.call('PATCH /v1/settings', { name: '', colour: '', categories: [] })
       for (const server of [...visit().cluster.report.buyers, ...visit().cluster.report.sellers]) {
         await expect.poll(async () => (await fetch(server)).text()).not.toContain('Plum Market')
       }
@@ -80,7 +80,10 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     const office = await officeClient(visit())
     onTestFinished(async () => {
       await office.call('PATCH /v1/settings/front', {
-        body: { headline: '', text: '', picture: '', sellWithUs: true },
+        headline: '',
+        text: '',
+        picture: '',
+        sellWithUs: true,
       })
     })
     const shop = await windows.open(cluster.report.buyers[0] ?? '')
@@ -129,8 +132,7 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
 
     const office = await officeClient(visit())
     onTestFinished(
-      async () =>
-        void (await office.call('PATCH /v1/settings', { body: { sellersNeedSetup: false } })),
+      async () => void (await office.call('PATCH /v1/settings', { sellersNeedSetup: false })),
     )
     const page = await openOffice(visit(), '/settings')
     await press(page, 'Require them')

@@ -1,6 +1,5 @@
 /** The office: logging in, and its operators. It also lists the other tests of the office. */
 import { describe, expect, it } from 'vitest'
-import { slow } from '../../../office/api/client.ts'
 import type { Mailbox } from '../../e2e/mail/mailbox.ts'
 import { codesOf } from '../../e2e/office/authenticator.ts'
 import { follow, logIn, look, password, press, see, type Visit } from './browser.ts'
@@ -93,7 +92,7 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
   it('turns one-time codes on, asks for one at the login, and turns them off [X1]', async () => {
     const { cluster, windows } = visit()
     const [client, name] = [await officeClient(visit()), newUsername()]
-    await client.call('POST /v1/operators', { ...slow, body: { username: name, password } })
+    await client.call('POST /v1/operators', { username: name, password })
     const page = await windows.open(`${cluster.report.office}/settings?show=operators`)
     await logIn(page, name)
     const code = page.getByLabel('One-time code', { exact: true })
@@ -137,7 +136,7 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
       await code.waitFor()
       await press(page, 'Cancel')
     }
-    await client.call('DELETE /v1/operators/{username}', { params: { username: name } })
+    await client.call('DELETE /v1/operators/{username}', name)
   })
 
   describe('moderation', () => moderationTests(visit))

@@ -3,7 +3,6 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { slow } from '../../../office/api/client.ts'
 import { usd } from '../../../operations/demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import type { Mailbox } from '../../e2e/mail/mailbox.ts'
@@ -73,10 +72,7 @@ export function payAtPickupTests(visit: () => Visit, mailbox: () => Mailbox): vo
   it('a stranger orders a loaf, and the baker later settles her commission [J30, J32, J33, J34]', async () => {
     const { cluster } = visit()
     const [baker, operator, email] = [newUsername(), newUsername(), emailOf(newUsername())]
-    await (await officeClient(visit())).call('POST /v1/operators', {
-      ...slow,
-      body: { username: operator, password },
-    })
+    await (await officeClient(visit())).call('POST /v1/operators', { username: operator, password })
     const office = await onPhone(`${cluster.report.office}/settings?show=operators`, operator)
     await press(office, 'Turn on two-step authentication')
     const { first } = codesOf((await office.locator('dialog code').innerText()).replaceAll(' ', ''))

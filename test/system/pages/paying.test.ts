@@ -220,7 +220,7 @@ describe('in a browser, with Stripe', needs(browser), () => {
     await seller.shipOrder(orderId)
     const dispute = stripe.account.dispute(disputed.checkoutId)
     stripe.account.holdRefunds(refunded.checkoutId)
-    await client.call('POST /v1/purchases/{id}/refunds', { params: { id: refunded.id }, body: {} })
+    await client.call('POST /v1/purchases/{id}/refunds', refunded.id, {})
     await expect.poll(() => booksOf(refunded.id)[0]?.refunds).toHaveLength(1)
 
     const page = await openOffice(visit(), '/sales?show=problems')
@@ -281,21 +281,19 @@ describe('in a browser, with Stripe', needs(browser), () => {
       const seller = await newSeller(cluster.report)
       await giveBankAccount(seller)
       const { id } = await seller.me()
-      await client.call('POST /v1/balances/{id}/adjustments', {
-        params: { id },
-        body: { amount, reason: 'Sales of the summer fair' },
+      await client.call('POST /v1/balances/{id}/adjustments', id, {
+        amount,
+        reason: 'Sales of the summer fair',
       })
       return id
     }
     await owe(1_000)
-    const { run: inDoubt } = await client.call('POST /v1/payout-runs', { body: {} })
+    const { run: inDoubt } = await client.call('POST /v1/payout-runs', {})
     const [inFile, byHand] = [await owe(3_000), await owe(2_000)]
     const backup = join(temporaryFolder(), 'backup.gz')
     expect(await cluster.agoraMeanwhile(['backup', backup])).toMatchObject({ status: 0 })
-    const { run: lost } = await client.call('POST /v1/payout-runs', { body: { minimum: 3_000 } })
-    const { name, text, amount } = await client.call('POST /v1/payout-runs/{id}/file', {
-      params: { id: lost.id },
-    })
+    const { run: lost } = await client.call('POST /v1/payout-runs', { minimum: 3_000 })
+    const { name, text, amount } = await client.call('POST /v1/payout-runs/{id}/file', lost.id)
     const secret = cluster.directory.secret()
     await cluster.remove()
     cluster = await startCluster({

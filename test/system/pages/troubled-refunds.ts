@@ -149,9 +149,8 @@ export function troubledRefundTests(visit: () => Visit, stripe: () => StandIn): 
     stripe().account.closeDispute(dispute, 'lost')
     await expect.poll(order).toMatchObject({ disputes: [{ state: 'lost' }] })
     await seller.refundOrder(id, { amount: usd(600) })
-    await (await officeClient(visit())).call('POST /v1/orders/{id}/dispute', {
-      params: { id },
-      body: { borneBy: 'seller' },
+    await (await officeClient(visit())).call('POST /v1/orders/{id}/dispute', id, {
+      borneBy: 'seller',
     })
     await expect.poll(order).toMatchObject({ refunded: usd(4_200) })
     stripe().account.closeDispute(dispute, 'won')

@@ -40,7 +40,7 @@ export function EndDialog(props: DecisionProps) {
   const what = order.parts.length > 0 ? 'ends when the till confirms it' : 'has ended'
   const end = () =>
     decision.send(
-      (options) => call('POST /v1/orders/{id}/no-show', { params: { id: order.id }, ...options }),
+      (options) => call('POST /v1/orders/{id}/no-show', order.id, undefined, options),
       `Order ${order.id} ${what}.`,
     )
   return (

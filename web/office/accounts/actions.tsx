@@ -41,6 +41,7 @@ export function Likeness({ account: { looksLike } }: Props) {
 }
 
 export function Approve({ account }: Props) {
+  const { role, id } = account
   const name = uniqueNameOf(account)
   return (
     <Opener
@@ -57,10 +58,7 @@ export function Approve({ account }: Props) {
           verb="Approve"
           takesNote
           work={async (text) => {
-            await call('POST /v1/accounts/{role}/{id}/approve', {
-              params: account,
-              body: { note: text('note') },
-            })
+            await call('POST /v1/accounts/{role}/{id}/approve', role, id, { note: text('note') })
             return `${name} is approved.`
           }}
         >
@@ -73,6 +71,7 @@ export function Approve({ account }: Props) {
 }
 
 export function Refuse({ account }: Props) {
+  const { role, id } = account
   const name = uniqueNameOf(account)
   return (
     <Opener text="Decline" label={`Decline ${name}`} icon={X} isOffered={is(account, 'unapproved')}>
@@ -84,10 +83,7 @@ export function Refuse({ account }: Props) {
           look="danger"
           reasonHint="The seller sees it at the desk, and in an email. Operators see it, too."
           work={async (text) => {
-            await call('POST /v1/accounts/{role}/{id}/refuse', {
-              params: account,
-              body: { reason: text('reason') },
-            })
+            await call('POST /v1/accounts/{role}/{id}/refuse', role, id, { reason: text('reason') })
             return `${name} is declined.`
           }}
         >
@@ -109,6 +105,7 @@ const suspensions = {
 }
 
 export function Suspend({ account }: Props) {
+  const { role, id } = account
   const name = uniqueNameOf(account)
   return (
     <Opener
@@ -122,16 +119,15 @@ export function Suspend({ account }: Props) {
           title={`Suspend ${name}?`}
           verb="Suspend"
           look="danger"
-          reasonHint={`The ${account.role} sees it in the account, and in an email. Operators see it, too.`}
+          reasonHint={`The ${role} sees it in the account, and in an email. Operators see it, too.`}
           work={async (text) => {
-            await call('POST /v1/accounts/{role}/{id}/suspend', {
-              params: account,
-              body: { reason: text('reason') },
+            await call('POST /v1/accounts/{role}/{id}/suspend', role, id, {
+              reason: text('reason'),
             })
             return `${name} is suspended.`
           }}
         >
-          <p>{suspensions[account.role]} You can end the suspension at any time.</p>
+          <p>{suspensions[role]} You can end the suspension at any time.</p>
         </ActionDialog>
       )}
     </Opener>
@@ -145,6 +141,7 @@ const reinstatements = {
 }
 
 export function Reinstate({ account }: Props) {
+  const { role, id } = account
   const name = uniqueNameOf(account)
   const isRefused = is(account, 'refused')
   const verb = isRefused ? 'Reconsider' : 'Reinstate'
@@ -162,16 +159,13 @@ export function Reinstate({ account }: Props) {
           verb={verb}
           takesNote
           work={async (text) => {
-            const { standing } = await call('POST /v1/accounts/{role}/{id}/reinstate', {
-              params: account,
-              body: { note: text('note') },
+            const { standing } = await call('POST /v1/accounts/{role}/{id}/reinstate', role, id, {
+              note: text('note'),
             })
             return `${name} is reinstated${standing === 'unapproved' ? ', and waits for approval again' : ''}.`
           }}
         >
-          <p>
-            {isRefused ? 'The seller waits for your approval again.' : reinstatements[account.role]}
-          </p>
+          <p>{isRefused ? 'The seller waits for your approval again.' : reinstatements[role]}</p>
         </ActionDialog>
       )}
     </Opener>
@@ -193,6 +187,7 @@ export function Recover({ account }: Props) {
 }
 
 function RecoverDialog({ account, onClose }: Props & Closing) {
+  const { role, id } = account
   const name = uniqueNameOf(account)
   return (
     <ActionDialog
@@ -202,9 +197,8 @@ function RecoverDialog({ account, onClose }: Props & Closing) {
       fields={['email']}
       onClose={onClose}
       work={async (text) => {
-        const { email } = await call('POST /v1/accounts/{role}/{id}/recover', {
-          params: account,
-          body: { email: text('email') },
+        const { email } = await call('POST /v1/accounts/{role}/{id}/recover', role, id, {
+          email: text('email'),
         })
         return `${email} gets a link to set a password.`
       }}
@@ -214,7 +208,7 @@ function RecoverDialog({ account, onClose }: Props & Closing) {
           <p>
             For an account that was stolen, or that its owner cannot reset. Ask about its orders
             first. Its password and all its logins end.
-            {account.role === 'seller' && ' Have the owner check the bank account afterwards.'}
+            {role === 'seller' && ' Have the owner check the bank account afterwards.'}
           </p>
           <Field
             label="The owner’s address"
@@ -252,10 +246,7 @@ function TierDialog({ account, onClose }: Props & Closing) {
       verb="Save"
       onClose={onClose}
       work={async () => {
-        await call('PUT /v1/buyers/{id}/tier', {
-          params: { id: account.id },
-          body: { tier },
-        })
+        await call('PUT /v1/buyers/{id}/tier', account.id, { tier })
         return `${name} is now a ${tier} buyer.`
       }}
     >
@@ -279,6 +270,7 @@ export function Delete({ account }: Props) {
 }
 
 function DeleteDialog({ account, onClose }: Props & Closing) {
+  const { role, id } = account
   const [typed, setTyped] = useState('')
   const name = uniqueNameOf(account)
   return (
@@ -290,10 +282,7 @@ function DeleteDialog({ account, onClose }: Props & Closing) {
       takesNote
       onClose={onClose}
       work={async (text) => {
-        await call('POST /v1/accounts/{role}/{id}/delete', {
-          params: account,
-          body: { note: text('note') },
-        })
+        await call('POST /v1/accounts/{role}/{id}/delete', role, id, { note: text('note') })
         return `${name} is being deleted.`
       }}
     >
@@ -301,11 +290,9 @@ function DeleteDialog({ account, onClose }: Props & Closing) {
         <strong>This cannot be undone.</strong> To stop an account for a while, suspend it.
       </Notice>
       <p>
-        {account.role === 'seller'
-          ? 'Its products are unpublished at once.'
-          : 'It can buy nothing more.'}{' '}
-        When its open orders have ended{account.role === 'seller' && ' and its balance is 0'}, its
-        names, addresses and own words are erased, and so are the notes about it. The amounts stay.
+        {role === 'seller' ? 'Its products are unpublished at once.' : 'It can buy nothing more.'}{' '}
+        When its open orders have ended{role === 'seller' && ' and its balance is 0'}, its names,
+        addresses and own words are erased, and so are the notes about it. The amounts stay.
       </p>
       <Field
         label="Type the username to confirm"

@@ -61,7 +61,7 @@ export function AccountsPage() {
     count: name === 'waiting' ? countOf('unapprovedSellers') : 0,
     content: (
       <List
-        load={() => call('GET /v1/accounts', { query })}
+        load={() => call('GET /v1/accounts', query)}
         row={accountRow}
         empty={
           <Empty {...{ icon, title }}>

@@ -93,10 +93,11 @@ function AcceptName({ account }: { readonly account: ManagedAccountBody }) {
           takesNote
           work={async (text) => {
             const request = { name: account.name, note: text('note') }
-            const { wasListed } = await call('POST /v1/look-alikes/{id}/accept', {
-              params: { id: account.id },
-              body: request,
-            })
+            const { wasListed } = await call(
+              'POST /v1/look-alikes/{id}/accept',
+              account.id,
+              request,
+            )
             return wasListed
               ? `The name ${isolated(account.name)} is accepted.`
               : `${name} is no longer on the list.`

@@ -50,10 +50,7 @@ function ReleaseDialog({ sellerId, name, onClose, ...given }: Releasing) {
   // The page reloads by itself, and must not swap the account that the operator is checking.
   const [bank] = useState(given.bank)
   const work = async (): Promise<string> => {
-    await call('POST /v1/balances/{id}/release', {
-      params: { id: sellerId },
-      body: { number: bank.number },
-    })
+    await call('POST /v1/balances/{id}/release', sellerId, { number: bank.number })
     return `Payouts to this account of ${name} do not wait.`
   }
   return (
@@ -77,11 +74,8 @@ function CommissionDialog({ balance, name, onClose }: Props & Closing) {
   const isWrong = text !== '' && ppm === undefined
   const work = async (): Promise<string> => {
     const changed = await (ppm === undefined
-      ? call('DELETE /v1/balances/{id}/commission', { params: { id: sellerId } })
-      : call('PUT /v1/balances/{id}/commission', {
-          params: { id: sellerId },
-          body: { percent: percentOf(ppm) },
-        }))
+      ? call('DELETE /v1/balances/{id}/commission', sellerId)
+      : call('PUT /v1/balances/{id}/commission', sellerId, { percent: percentOf(ppm) }))
     return `The commission of ${name} is now ${percentText(changed.commissionPercent)}.`
   }
   return (
@@ -118,11 +112,7 @@ function AdjustDialog({ balance: { sellerId, available }, name, onClose }: Props
   const verb = `${direction === 'add' ? 'Add' : 'Take'} ${amount ? moneyText({ amount: Math.abs(amount) }) : ''}`
   const work = async (text: (name: string) => string): Promise<string> => {
     const changed = await send({ amount, reason: text('reason') }, (request, options) =>
-      call('POST /v1/balances/{id}/adjustments', {
-        params: { id: sellerId },
-        body: request,
-        ...options,
-      }),
+      call('POST /v1/balances/{id}/adjustments', sellerId, request, options),
     )
     return `${name} now has ${moneyText(changed.available)} available.`
   }

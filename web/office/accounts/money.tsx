@@ -23,8 +23,8 @@ export function SellerMoney({ account }: { readonly account: ManagedAccountBody 
   const { id: sellerId, createdAt } = account
   const view = useView('', () =>
     Promise.all([
-      call('GET /v1/balances/{id}', { params: { id: sellerId } }),
-      call('GET /v1/payouts', { query: { sellerId, limit: 5 } }),
+      call('GET /v1/balances/{id}', sellerId),
+      call('GET /v1/payouts', { sellerId, limit: 5 }),
     ]),
   )
   return (
@@ -85,12 +85,7 @@ function Terms({ balance, name }: { readonly balance: ManagedBalanceBody; readon
 type Props = { readonly sellerId: number }
 
 export function Ledger({ sellerId }: Props) {
-  const view = useView('', () =>
-    call('GET /v1/balances/{id}/entries', {
-      params: { id: sellerId },
-      query: { limit: 20 },
-    }),
-  )
+  const view = useView('', () => call('GET /v1/balances/{id}/entries', sellerId, { limit: 20 }))
   return (
     <Loaded from={view}>
       {(first) => (
@@ -113,10 +108,9 @@ export function SellerStatement({ sellerId, since }: Props & { readonly since: s
         name={`statement-${sellerId}`}
         load={(month) =>
           asOperator(() =>
-            call('GET /v1/balances/{id}/statements/{month}', {
-              ...csv,
-              params: { id: sellerId, month },
-            }).then(wholeCsv),
+            call('GET /v1/balances/{id}/statements/{month}', sellerId, month, undefined, csv).then(
+              wholeCsv,
+            ),
           )
         }
       />
@@ -125,10 +119,13 @@ export function SellerStatement({ sellerId, since }: Props & { readonly since: s
         name={`sales-${sellerId}`}
         load={(year) =>
           asOperator(() =>
-            call('GET /v1/balances/{id}/yearly-sales/{year}', {
-              ...csv,
-              params: { id: sellerId, year: String(year) },
-            }).then(wholeCsv),
+            call(
+              'GET /v1/balances/{id}/yearly-sales/{year}',
+              sellerId,
+              String(year),
+              undefined,
+              csv,
+            ).then(wholeCsv),
           )
         }
       />

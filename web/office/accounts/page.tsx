@@ -28,9 +28,7 @@ const refreshEveryMs = 3_000
 
 const pageOf = (role: AccountRole) =>
   function AccountPage({ id }: { readonly id: string }) {
-    const view = useView(id, () =>
-      call('GET /v1/accounts/{role}/{id}', { params: { role, id: Number(id) } }),
-    )
+    const view = useView(id, () => call('GET /v1/accounts/{role}/{id}', role, Number(id)))
     const account = view.value?.account
     const isChanging = account?.isUntold || (account?.deletion ?? 'done') !== 'done'
     useRefresh(view, isChanging ? refreshEveryMs : undefined)

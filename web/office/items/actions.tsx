@@ -1,7 +1,6 @@
 /** Hiding an item, undoing that, and dismissing its reports. */
 import { Eye, EyeOff, FlagOff } from 'lucide-preact'
 import type { ManagedItemBody } from '../../../office/api/bodies.ts'
-import { slow } from '../../../office/api/client.ts'
 import { Tick } from '../../kit/components.tsx'
 import { abridged, counted, isolated } from '../../kit/words.ts'
 import { call } from '../office.ts'
@@ -41,11 +40,7 @@ export function Hide({ item, variants }: Props) {
           reasonHint={`${owner} Buyers do not.`}
           work={async (text) => {
             const request = { reason: text('reason'), wholeListing: text('wholeListing') !== '' }
-            const { items } = await call('POST /v1/items/{id}/hide', {
-              ...slow,
-              params: { id: item.id },
-              body: request,
-            })
+            const { items } = await call('POST /v1/items/{id}/hide', item.id, request)
             return `${subjectOf(item, items)} hidden.`
           }}
         >
@@ -76,11 +71,7 @@ export function Unhide({ item, variants }: Props) {
           takesNote
           work={async (text) => {
             const request = { note: text('note'), wholeListing: text('wholeListing') !== '' }
-            const { items } = await call('POST /v1/items/{id}/unhide', {
-              ...slow,
-              params: { id: item.id },
-              body: request,
-            })
+            const { items } = await call('POST /v1/items/{id}/unhide', item.id, request)
             const isStillHidden = items.some(({ hidden }) => hidden !== undefined)
             const isKeptBack = items.some(({ isDraft, onHoliday }) => isDraft || onHoliday)
             const free = isKeptBack ? 'no longer hidden' : 'back in the shop'
@@ -105,10 +96,8 @@ export function Dismiss({ id, name }: { readonly id: string; readonly name: stri
           verb="Dismiss them"
           takesNote
           work={async (text) => {
-            const { reportsClosed } = await call('POST /v1/items/{id}/dismiss-reports', {
-              ...slow,
-              params: { id },
-              body: { note: text('note') },
+            const { reportsClosed } = await call('POST /v1/items/{id}/dismiss-reports', id, {
+              note: text('note'),
             })
             return `${counted(reportsClosed, 'report')} dismissed.`
           }}

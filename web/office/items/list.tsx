@@ -39,7 +39,7 @@ export function ItemsPage() {
   )
   const hidden = (
     <List
-      load={() => call('GET /v1/items', { query: { which: 'hidden' } })}
+      load={() => call('GET /v1/items', { which: 'hidden' })}
       row={itemRow}
       empty={
         <Empty icon={EyeOff} title="No product is hidden">

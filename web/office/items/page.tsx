@@ -18,10 +18,7 @@ type Props = { readonly item: ManagedItemBody }
 
 export function ItemPage({ id }: { readonly id: string }) {
   return (
-    <Detail
-      title="Product"
-      from={useView(id, () => call('GET /v1/items/{id}', { params: { id } }))}
-    >
+    <Detail title="Product" from={useView(id, () => call('GET /v1/items/{id}', id))}>
       {(detail) => <Item {...detail} />}
     </Detail>
   )

@@ -72,7 +72,7 @@ function keptRow({ messageId, keptAt, account, isGivenUp, canResend, mail }: Kep
 
 function Resend({ messageId }: { readonly messageId: string }) {
   const { isBusy, error, submit } = useWork(async () => {
-    await call('POST /v1/mails', { body: { messageId } })
+    await call('POST /v1/mails', { messageId })
     return 'The email is being sent again.'
   })
   return (

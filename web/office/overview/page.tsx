@@ -20,9 +20,7 @@ const { timeZone } = new Intl.DateTimeFormat().resolvedOptions()
 
 export function OverviewPage() {
   const [days, setDays] = useState<Period>(30)
-  const overview = useView(String(days), () =>
-    call('GET /v1/overview', { query: { days, timeZone } }),
-  )
+  const overview = useView(String(days), () => call('GET /v1/overview', { days, timeZone }))
   const clusterPage = useView('', () => call('GET /v1/links')).value?.clusterPage
   useRefresh(overview, refreshEveryMs)
   const choice = (

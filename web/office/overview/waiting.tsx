@@ -42,7 +42,7 @@ export const countOf = (
 
 /** Keeps the counts up to date for as long as it is rendered. */
 export function WatchWaiting() {
-  const view = useView('', () => call('GET /v1/overview', { query: { days: 7 } }))
+  const view = useView('', () => call('GET /v1/overview', { days: 7 }))
   useRefresh(view, refreshEveryMs)
   useEffect(() => {
     latest.value = view.value?.waiting

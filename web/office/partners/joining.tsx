@@ -9,7 +9,6 @@ import {
   resumedLines,
   revokedText,
 } from '../../../integrations/consortium/views.ts'
-import { slow } from '../../../office/api/client.ts'
 import { Button, Dialog, Field, Notice, TextArea } from '../../kit/components.tsx'
 import { toastProblem } from '../../kit/frame.tsx'
 import { Loaded, useAction } from '../../kit/loading.tsx'
@@ -43,10 +42,7 @@ function ChooseName({ onNamed, onClose }: Closing & { onNamed(): void }) {
       verb="Continue"
       onDone={onNamed}
       work={async (text) => {
-        const { name } = await call('POST /v1/name', {
-          ...slow,
-          body: { name: text('name').trim() },
-        })
+        const { name } = await call('POST /v1/name', { name: text('name').trim() })
         return `This marketplace is called ${name}.`
       }}
     >
@@ -66,7 +62,7 @@ function SwapLines({ ownLine, onClose }: Closing & { readonly ownLine: string })
       {...{ title, onClose }}
       verb="Add"
       work={async (text) =>
-        `${(await call('POST /v1/partners', { ...slow, body: { line: text('line') } })).name} is a partner.`
+        `${(await call('POST /v1/partners', { line: text('line') })).name} is a partner.`
       }
     >
       <TextArea
@@ -100,10 +96,10 @@ export function ChangePartner({
       work={async (text) => {
         const urls = text('urls').split(/\s+/).filter(Boolean)
         const limits = { units: text('units'), ...(text('debt') && { debt: text('debt') }) }
-        await call('POST /v1/partners/{name}/change', {
-          ...slow,
-          params: { name },
-          body: { urls, key: text('key').trim(), ...limits },
+        await call('POST /v1/partners/{name}/change', name, {
+          urls,
+          key: text('key').trim(),
+          ...limits,
         })
         return `${name} is changed.`
       }}
@@ -135,12 +131,7 @@ export function RevokePartner({ partner: { name, unitsHeld }, onClose }: OfPartn
       title={`Revoke ${name}?`}
       verb="Free its units"
       onClose={onClose}
-      work={async () =>
-        revokedText(
-          name,
-          await call('POST /v1/partners/{name}/revoke', { ...slow, params: { name } }),
-        )
-      }
+      work={async () => revokedText(name, await call('POST /v1/partners/{name}/revoke', name))}
     >
       <p>
         This frees the {counted(unitsHeld, 'unit')} that it holds, and takes its products out of the
@@ -158,12 +149,7 @@ export function RemovePartner({ partner: { name }, onClose }: OfPartner) {
       verb="End the trade"
       look="danger"
       onClose={onClose}
-      work={async () =>
-        removedText(
-          name,
-          await call('POST /v1/partners/{name}/remove', { ...slow, params: { name } }),
-        )
-      }
+      work={async () => removedText(name, await call('POST /v1/partners/{name}/remove', name))}
     >
       <p>
         This ends all trade with {name}, takes its products out of the shop, and frees the units
@@ -176,7 +162,7 @@ export function RemovePartner({ partner: { name }, onClose }: OfPartner) {
 export function PausedNotice({ partners }: Pick<Overview, 'partners'>) {
   const { isBusy, run } = useAction(toastProblem)
   const [told, setTold] = useState<Resumed>()
-  const resume = () => run(async () => setTold(await act(() => call('POST /v1/resume', slow))))
+  const resume = () => run(async () => setTold(await act(() => call('POST /v1/resume'))))
   const button = (
     <Button isBusy={isBusy} onClick={resume}>
       Resume trade

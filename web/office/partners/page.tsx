@@ -28,7 +28,7 @@ import './partners.css'
 const refreshEveryMs = 2_000
 
 export function PartnersPage() {
-  const overview = useView('', () => call('GET /v1/partners', slow))
+  const overview = useView('', () => call('GET /v1/partners', undefined, slow))
   const [isAdding, setAdding] = useState(false)
   useRefresh(overview, refreshEveryMs)
   return (

@@ -2,7 +2,6 @@
 import { Plus } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import type { PaidStatement } from '../../../integrations/consortium/views.ts'
-import { slow } from '../../../office/api/client.ts'
 import type { PartnerPaymentRequest } from '../../../office/api/money/requests.ts'
 import { Choice } from '../../kit/components.tsx'
 import { amountText } from '../../kit/market.ts'
@@ -58,15 +57,10 @@ function PaymentDialog({ statement, onClose }: Props & Closing) {
   const { amount = 0 } = typed
   const { earlier, send } = useOnce<PartnerPaymentRequest>(`payment ${partner} ${month}`)
   const work = async (text: (name: string) => string): Promise<string> => {
+    const route = 'POST /v1/partners/{name}/statements/{month}/payments'
     const payment = await send(
       { direction, amount, reference: text('reference') },
-      (request, options) =>
-        call('POST /v1/partners/{name}/statements/{month}/payments', {
-          ...slow,
-          params: { name: partner, month },
-          body: request,
-          ...options,
-        }),
+      (request, options) => call(route, partner, month, request, options),
     )
     return `The payment of ${money(Math.abs(payment.amount))} is recorded.`
   }

@@ -20,7 +20,7 @@ import { Payments } from './payments.tsx'
 export function StatementPage({ id: name }: { readonly id: string }) {
   const [month, setMonth] = useState(monthOf(Date.now()))
   const statement = useView(`${name} ${month}`, () =>
-    call('GET /v1/partners/{name}/statements/{month}', { ...slow, params: { name, month } }),
+    call('GET /v1/partners/{name}/statements/{month}', name, month, undefined, slow),
   )
   return (
     <>

@@ -139,10 +139,7 @@ function FetchDialog({
       ...(purpose.kind === 'again' && { file: purpose.file.name }),
       ...(purpose.kind === 'replace' && { replaces: purpose.file.name }),
     }
-    const file = await call('POST /v1/payout-runs/{id}/file', {
-      params: { id: run.id },
-      body: request,
-    }).catch((error) => {
+    const file = await call('POST /v1/payout-runs/{id}/file', run.id, request).catch((error) => {
       // Somebody else may have been faster. Then this dialog must say who.
       reloadViews()
       throw error

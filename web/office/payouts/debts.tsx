@@ -16,8 +16,7 @@ import { useView } from '../views.ts'
 import { BankAccount } from './rows.tsx'
 
 export function Debts({ sums: { debts, debtors } }: { readonly sums: SumsBody }) {
-  const bank = useView('', () => call('GET /v1/balances/{id}', { params: { id: HOUSE_SELLER } }))
-    .value?.bank
+  const bank = useView('', () => call('GET /v1/balances/{id}', HOUSE_SELLER)).value?.bank
   return (
     <Card title="Owed to you">
       <div class="row spread">
@@ -50,7 +49,7 @@ const bankFields = [
 function BankDialog({ onClose }: Closing) {
   const work = async (text: (name: string) => string): Promise<string> => {
     const [holder, number, bankCode] = [text('holder'), text('number'), text('bankCode')]
-    await call('PUT /v1/bank-account', { body: { holder, number, bankCode } })
+    await call('PUT /v1/bank-account', { holder, number, bankCode })
     return 'Sellers who owe you something now see this account.'
   }
   const fields = bankFields.map(([name]) => name)
@@ -89,11 +88,7 @@ function PaymentDialog({ balance: { sellerId, available }, name, onClose }: Prop
   const { amount = 0 } = typed
   const work = async (text: (name: string) => string): Promise<string> => {
     const now = await send({ amount, reference: text('reference') }, (request, options) =>
-      call('POST /v1/balances/{id}/payments', {
-        params: { id: sellerId },
-        body: request,
-        ...options,
-      }),
+      call('POST /v1/balances/{id}/payments', sellerId, request, options),
     )
     const rest = { amount: -now.available.amount }
     return rest.amount > 0 ? `${name} still owes ${moneyText(rest)}.` : `${name} owes nothing.`

@@ -88,7 +88,7 @@ function FileDialog({ onEntered, onClose }: FileProps) {
   const isTooLarge = (file?.size ?? 0) > BANK_FILE_MAX_BYTES
   const work = async (text: (name: string) => string): Promise<string> => {
     const request = { base64: await base64Of(file as File), total, reference: text('reference') }
-    const done = await call('POST /v1/payout-lock/files', { body: request })
+    const done = await call('POST /v1/payout-lock/files', request)
     onEntered(done)
     const { entered, known } = done
     const before = known > 0 ? ` Agora knew ${known.toLocaleString()} already.` : ''
@@ -137,9 +137,7 @@ function PayoutDialog({ onClose }: Closing) {
   const { amount = 0 } = typed
   const work = async (text: (name: string) => string): Promise<string> => {
     const request = { id: text('id'), amount, reference: text('reference') }
-    const { payout, isChanged } = await call('POST /v1/payout-lock/payouts', {
-      body: request,
-    })
+    const { payout, isChanged } = await call('POST /v1/payout-lock/payouts', request)
     return isChanged
       ? `Payout ${payout.id} of ${moneyText(payout.amount)} is booked as paid.`
       : `Payout ${payout.id} was already marked as ${payout.state}.`
@@ -187,7 +185,7 @@ function Unlock() {
           verb="Unlock payouts"
           look="danger"
           work={async () => {
-            await call('POST /v1/payout-lock/unlock', { body: { isConfirmed: true } })
+            await call('POST /v1/payout-lock/unlock', { isConfirmed: true })
             return 'Payouts are unlocked.'
           }}
         >

@@ -47,7 +47,7 @@ function RunDialog({ sums, runs, onClose }: Props & Closing) {
   const unmarked = runs.reduce((sum, { counts }) => sum + counts.open.payouts, 0)
   const work = async (): Promise<string> => {
     const made = await send({ minimum: minimum.amount ?? 1 }, (body, options) =>
-      call('POST /v1/payout-runs', { body, ...options }),
+      call('POST /v1/payout-runs', body, options),
     )
     if (made.nothingToPay === null) route(payoutsPath(made.run.id))
     return madeText(made)

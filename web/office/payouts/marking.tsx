@@ -74,9 +74,9 @@ function FilePaidDialog(props: RunProps & Closing & { readonly file: RunFileBody
   const open = file?.open ?? counts.open
   const others = counts.open.payouts - open.payouts
   const work = async (text: (name: string) => string): Promise<string> => {
-    const { marked } = await call('POST /v1/payout-runs/{id}/paid', {
-      params: { id },
-      body: { ...paying(text), files: file && [file.name] },
+    const { marked } = await call('POST /v1/payout-runs/{id}/paid', id, {
+      ...paying(text),
+      files: file && [file.name],
     })
     return marked === 0
       ? 'None of these payouts is open.'
@@ -161,12 +161,7 @@ function PaidDialog({ payout, detail, onClose }: Props & Closing) {
       fields={['reference']}
       onClose={onClose}
       work={async (text) =>
-        markedText(
-          await call('POST /v1/payouts/{id}/paid', {
-            params: { id: payout.id },
-            body: paying(text),
-          }),
-        )
+        markedText(await call('POST /v1/payouts/{id}/paid', payout.id, paying(text)))
       }
     >
       {({ error }) => (
@@ -185,10 +180,7 @@ function BouncedDialog({ payout, onClose }: Props & Closing) {
       onClose={onClose}
       work={async (text) =>
         markedText(
-          await call('POST /v1/payouts/{id}/bounced', {
-            params: { id: payout.id },
-            body: { reason: text('reason') },
-          }),
+          await call('POST /v1/payouts/{id}/bounced', payout.id, { reason: text('reason') }),
         )
       }
     >
@@ -209,12 +201,7 @@ function BouncedDialog({ payout, onClose }: Props & Closing) {
 function CancelDialog({ payout, detail, onClose }: Props & Closing) {
   const work = async (text: (name: string) => string): Promise<string> => {
     const request = { reason: text('reason'), isUnsent: text('isUnsent') !== '' }
-    return markedText(
-      await call('POST /v1/payouts/{id}/cancelled', {
-        params: { id: payout.id },
-        body: request,
-      }),
-    )
+    return markedText(await call('POST /v1/payouts/{id}/cancelled', payout.id, request))
   }
   return (
     <ActionDialog

@@ -31,7 +31,7 @@ import { payoutRow, runRow } from './rows.tsx'
 export function PayoutsPage() {
   const balances = (
     <List
-      load={() => call('GET /v1/balances', { query: { limit: 50 } })}
+      load={() => call('GET /v1/balances', { limit: 50 })}
       row={balanceRow}
       empty={
         <Empty icon={Wallet} title="No seller has a balance yet">
@@ -42,7 +42,7 @@ export function PayoutsPage() {
   )
   const open = (
     <List
-      load={() => call('GET /v1/payouts', { query: { state: 'open', limit: 50 } })}
+      load={() => call('GET /v1/payouts', { state: 'open', limit: 50 })}
       row={(payout) => payoutRow(payout)}
       empty={
         <Empty icon={Banknote} title="No payout is open">
@@ -68,10 +68,7 @@ const LEFT_OUT_MAX = 100
 
 function Runs() {
   const view = useView('', () =>
-    Promise.all([
-      call('GET /v1/sums'),
-      call('GET /v1/payout-runs', { query: { limit: RUNS_MAX } }),
-    ]),
+    Promise.all([call('GET /v1/sums'), call('GET /v1/payout-runs', { limit: RUNS_MAX })]),
   )
   useRefresh(view, refreshEveryMs)
   return (
@@ -226,9 +223,7 @@ function YearlyReport() {
       since={firstYear()}
       load={(year) =>
         asOperator(() =>
-          call('GET /v1/yearly-reports/{year}', { ...csv, params: { year: String(year) } }).then(
-            wholeCsv,
-          ),
+          call('GET /v1/yearly-reports/{year}', String(year), undefined, csv).then(wholeCsv),
         )
       }
     >

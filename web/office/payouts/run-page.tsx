@@ -21,10 +21,7 @@ import { countText, payoutRow, RunBadges } from './rows.tsx'
 export function RunPage({ id }: { readonly id: string }) {
   const { runId, sellerId } = parsePayoutId(id) ?? { runId: id, sellerId: undefined }
   const view = useView(runId, () =>
-    Promise.all([
-      call('GET /v1/payout-runs/{id}', { params: { id: runId } }),
-      call('GET /v1/payout-lock'),
-    ]),
+    Promise.all([call('GET /v1/payout-runs/{id}', runId), call('GET /v1/payout-lock')]),
   )
   return (
     <Detail title="Run" from={view}>
@@ -104,7 +101,7 @@ function Next({ detail }: Props) {
 
 function Interrupted({ run }: { readonly run: RunBody }) {
   const { isBusy, error, submit } = useWork(async () =>
-    madeText(await call('POST /v1/payout-runs/{id}/finish', { params: { id: run.id } })),
+    madeText(await call('POST /v1/payout-runs/{id}/finish', run.id)),
   )
   return (
     <>
@@ -130,7 +127,7 @@ function Payouts({ detail, sellerId }: Props & { readonly sellerId: number | und
   const states = payoutStates.filter((one) => counts[one].payouts > 0)
   const state: PayoutState | undefined = states.find((one) => one === chosen)
   const view = useView(`${state}`, () =>
-    call('GET /v1/payouts', { query: { runId, sellerId, state, limit: 100 } }),
+    call('GET /v1/payouts', { runId, sellerId, state, limit: 100 }),
   )
   const row = (payout: ManagedPayoutBody) => payoutRow(payout, <Marking {...{ payout, detail }} />)
   const filter = states.length > 1 && (

@@ -38,7 +38,7 @@ function ProblemsLink() {
 function RetryDialog({ order, onClose }: Props & Closing) {
   const total = order.owed?.amount ?? 0
   const work = async (): Promise<undefined> =>
-    followOrder(await call('POST /v1/orders/{id}/repayment', { params: { id: order.id } }), {
+    followOrder(await call('POST /v1/orders/{id}/repayment', order.id), {
       total,
     })
   return (
@@ -55,13 +55,10 @@ function RecordDialog({ order, onClose }: Props & Closing) {
   const work = async (text: (name: string) => string): Promise<undefined> => {
     const request = { isPaidElsewhere: true, reference: text('reference') }
     const success = `${owed} for order ${order.id} is recorded as paid.`
-    return followOrder(
-      await call('POST /v1/orders/{id}/repayment', {
-        params: { id: order.id },
-        body: request,
-      }),
-      { total, success },
-    )
+    return followOrder(await call('POST /v1/orders/{id}/repayment', order.id, request), {
+      total,
+      success,
+    })
   }
   return (
     <ActionDialog

@@ -60,7 +60,7 @@ export function SalesPage() {
     count: which === 'review' ? countOf('reviews') : 0,
     content: (
       <List
-        load={() => call('GET /v1/purchases', { query: { which } })}
+        load={() => call('GET /v1/purchases', { which })}
         row={purchaseRow}
         empty={
           <Empty {...{ icon, title }}>
@@ -148,7 +148,7 @@ function WaitingOrders() {
         <section key={waiting} class="stack" aria-label={title}>
           <h2>{title}</h2>
           <List
-            load={() => call('GET /v1/orders', { query: { waiting } })}
+            load={() => call('GET /v1/orders', { waiting })}
             row={orderRow}
             empty={<p class="muted">{none}</p>}
           />

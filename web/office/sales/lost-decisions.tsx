@@ -2,7 +2,6 @@
 import { Check as Tick, HandCoins, Plus, Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { HOUSE_SELLER } from '../../../common/ids.ts'
-import { slow } from '../../../office/api/client.ts'
 import type { LostDecisionBody, LostPaymentBody } from '../../../office/api/money/lost-payments.ts'
 import { Button, Check } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -39,11 +38,7 @@ function RefundDialog({ lost: { id, amount, lines }, onClose }: Props & Closing)
       onClose={onClose}
       work={async (text) =>
         outcomeText(
-          await call('POST /v1/lost-payments/{id}/refund', {
-            ...slow,
-            params: { id },
-            body: { note: text('note'), restock },
-          }),
+          await call('POST /v1/lost-payments/{id}/refund', id, { note: text('note'), restock }),
         )
       }
     >
@@ -88,11 +83,7 @@ function KeepDialog({ lost, onClose }: Props & Closing) {
   const work = async (text: (name: string) => string): Promise<string> => {
     const named = mustName && { shares: shares.filter((share) => share.amount > 0) }
     return outcomeText(
-      await call('POST /v1/lost-payments/{id}/keep', {
-        ...slow,
-        params: { id },
-        body: { note: text('note'), ...named },
-      }),
+      await call('POST /v1/lost-payments/{id}/keep', id, { note: text('note'), ...named }),
     )
   }
   return (
@@ -181,10 +172,7 @@ export function WriteOff({ lost: { id, amount } }: Props) {
           takesNote
           work={async (text) =>
             outcomeText(
-              await call('POST /v1/lost-payments/{id}/write-off', {
-                params: { id },
-                body: { note: text('note') },
-              }),
+              await call('POST /v1/lost-payments/{id}/write-off', id, { note: text('note') }),
             )
           }
         >

@@ -18,7 +18,7 @@ export function LostPayments() {
   )
   return (
     <List
-      load={() => call('GET /v1/lost-payments', slow)}
+      load={() => call('GET /v1/lost-payments', undefined, slow)}
       reloadsOnReturn
       row={lostRow}
       empty={none}

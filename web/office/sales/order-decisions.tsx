@@ -58,11 +58,7 @@ function RefundDialog({ order, onClose }: Props & Closing) {
   const work = async (text: (name: string) => string): Promise<string | undefined> => {
     const wanted = { total: 0, ...chosen, ...repeat.again, remark: text('remark') }
     const decided = await send(wanted, ({ total: _, ...request }, options) =>
-      call('POST /v1/orders/{id}/refunds', {
-        params: { id: order.id },
-        body: request,
-        ...options,
-      }),
+      call('POST /v1/orders/{id}/refunds', order.id, request, options),
     ).catch(repeat.notice)
     const isAsked = order.soldBy && (earlier ?? chosen)?.open
     return isAsked
@@ -138,10 +134,12 @@ function VerdictDialog({
     : `The seller keeps the ${hasGotPart(orderReturn) ? 'rest' : 'money'}.`
   const work = async (text: (name: string) => string): Promise<string | undefined> => {
     const verdict = { state, verdict: text('verdict'), ...(isRefund && refund) }
-    const decided = await call('PATCH /v1/orders/{id}/returns/{number}', {
-      params: { id: order.id, number: orderReturn.number },
-      body: verdict,
-    })
+    const decided = await call(
+      'PATCH /v1/orders/{id}/returns/{number}',
+      order.id,
+      orderReturn.number,
+      verdict,
+    )
     return isRefund ? followOrder(decided, { total: amount }) : 'The return is declined.'
   }
   return (
@@ -207,12 +205,7 @@ export function Disputes({ order: { id, disputes = [], soldBy } }: Props) {
       {!soldBy && (
         <Confirmed
           text="Charge the seller"
-          work={() =>
-            call('POST /v1/orders/{id}/dispute', {
-              params: { id },
-              body: { borneBy: 'seller' },
-            })
-          }
+          work={() => call('POST /v1/orders/{id}/dispute', id, { borneBy: 'seller' })}
           outcome={`The seller covers the ${noun}.`}
         >
           Up to {amount} comes out of the seller’s balance, with a credit note. The buyer is not
@@ -221,12 +214,7 @@ export function Disputes({ order: { id, disputes = [], soldBy } }: Props) {
       )}
       <Confirmed
         text="The marketplace covers it"
-        work={() =>
-          call('POST /v1/orders/{id}/dispute', {
-            params: { id },
-            body: { borneBy: 'marketplace' },
-          })
-        }
+        work={() => call('POST /v1/orders/{id}/dispute', id, { borneBy: 'marketplace' })}
         outcome={`The marketplace covers the ${noun}.`}
       >
         The seller is paid as usual, and the marketplace has lost {amount}.
@@ -234,12 +222,7 @@ export function Disputes({ order: { id, disputes = [], soldBy } }: Props) {
       {isGuess && (
         <Confirmed
           text="It was for another order"
-          work={() =>
-            call('POST /v1/orders/{id}/dispute', {
-              params: { id },
-              body: { borneBy: 'other-order' },
-            })
-          }
+          work={() => call('POST /v1/orders/{id}/dispute', id, { borneBy: 'other-order' })}
           outcome="This order is no longer held."
         >
           The seller is paid as usual, and later refunds of this order reach the buyer in full.

@@ -22,7 +22,7 @@ import { DecideReturn, Disputes, RefundOrder } from './order-decisions.tsx'
 type Props = { readonly order: ManagedOrderBody }
 
 export function OrderPage({ id }: { readonly id: string }) {
-  const view = useView(id, () => call('GET /v1/orders/{id}', { params: { id: Number(id) } }))
+  const view = useView(id, () => call('GET /v1/orders/{id}', Number(id)))
   useRefresh(view, view.value?.refunding ? 1_000 : undefined)
   return (
     <Detail title="Order" from={view}>
@@ -37,9 +37,7 @@ export function OrderReceiptPage({ id }: { readonly id: string }) {
       id={id}
       load={(orderId) =>
         asOperator(() =>
-          wholeReceipt((query) =>
-            call('GET /v1/orders/{id}/receipt', { ...slow, params: { id: orderId }, query }),
-          ),
+          wholeReceipt((query) => call('GET /v1/orders/{id}/receipt', orderId, query, slow)),
         )
       }
       back={{ href: `/orders/${id}`, text: 'Back to order' }}

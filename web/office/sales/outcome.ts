@@ -5,9 +5,8 @@ import { type OrderRefund, reportOrderRefund, reportSaleRefund } from '../../kit
 import { call } from '../office.ts'
 import { reloadViews } from '../views.ts'
 
-const getOrder = (id: number): Promise<OrderBody> => call('GET /v1/orders/{id}', { params: { id } })
-const getRefund = (id: string): Promise<RefundBody> =>
-  call('GET /v1/refunds/{id}', { params: { id } })
+const getOrder = (id: number): Promise<OrderBody> => call('GET /v1/orders/{id}', id)
+const getRefund = (id: string): Promise<RefundBody> => call('GET /v1/refunds/{id}', id)
 
 export function followOrder(decided: OrderBody, refund: OrderRefund): undefined {
   void reportOrderRefund(decided, { ...refund, getOrder }).then(reloadViews)

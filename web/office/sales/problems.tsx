@@ -22,7 +22,11 @@ const refundsUnread = (
 export function Problems() {
   const [isPartial, setPartial] = useState(false)
   const load = async () => {
-    const { items, refundsMissing = false } = await call('GET /v1/payment-problems', slow)
+    const { items, refundsMissing = false } = await call(
+      'GET /v1/payment-problems',
+      undefined,
+      slow,
+    )
     setPartial(refundsMissing)
     return whole(items)
   }
@@ -49,7 +53,7 @@ export function Problems() {
 
 /** Whoever is about to refund a purchase should know of these. */
 export function PurchaseProblems({ purchaseId }: { readonly purchaseId: string }) {
-  const { value, error } = useView('', () => call('GET /v1/payment-problems', slow))
+  const { value, error } = useView('', () => call('GET /v1/payment-problems', undefined, slow))
   if (value === undefined && error !== undefined) {
     return <Notice tone="warning">Stripe has not said whether this payment has a problem.</Notice>
   }
@@ -122,10 +126,7 @@ function PayAgain({ problem: { id, amount } }: Props) {
           title="Pay this refund again?"
           verb={`Pay ${moneyText(amount)} again`}
           work={async () => {
-            await call('POST /v1/payment-problems/{id}/pay-again', {
-              ...slow,
-              params: { id },
-            })
+            await call('POST /v1/payment-problems/{id}/pay-again', id)
             return 'Stripe has the new refund. If that fails, too, it shows up here.'
           }}
         >
@@ -152,10 +153,9 @@ function Dismiss({ problem: { id, kind } }: Props) {
           fields={['reference']}
           work={async (text) => {
             const paid = isOwed && { reference: text('reference') }
-            await call('POST /v1/payment-problems/{id}/dismiss', {
-              ...slow,
-              params: { id },
-              body: { note: text('note'), ...paid },
+            await call('POST /v1/payment-problems/{id}/dismiss', id, {
+              note: text('note'),
+              ...paid,
             })
             return 'The problem is dismissed.'
           }}

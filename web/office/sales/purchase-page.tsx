@@ -28,7 +28,7 @@ function refreshEveryMs({ state, refunds }: ManagedPurchaseBody): number | undef
 }
 
 export function PurchasePage({ id }: { readonly id: string }) {
-  const view = useView(id, () => call('GET /v1/purchases/{id}', { params: { id } }))
+  const view = useView(id, () => call('GET /v1/purchases/{id}', id))
   useRefresh(view, view.value && refreshEveryMs(view.value.purchase))
   return (
     <Detail title="Purchase" from={view}>

@@ -86,11 +86,7 @@ function RefundDialog({ purchase, onClose }: Props & Closing) {
       amount,
     }
     const opened = await send(planned, ({ request }, options) =>
-      call('POST /v1/purchases/{id}/refunds', {
-        params: { id: purchase.id },
-        body: request,
-        ...options,
-      }),
+      call('POST /v1/purchases/{id}/refunds', purchase.id, request, options),
     ).catch(repeat.notice)
     return followPurchase(opened, earlier ? [] : following.map(({ order }) => order))
   }

@@ -52,9 +52,10 @@ export function Decide({ purchase: { id, state, total, hold, paysAtPickup }, app
           title={`${verb} this purchase?`}
           takesNote
           work={async (text) => {
-            await call('POST /v1/purchases/{id}/review', {
-              params: { id },
-              body: { approve, note: text('note'), despite },
+            await call('POST /v1/purchases/{id}/review', id, {
+              approve,
+              note: text('note'),
+              despite,
             })
             return `The purchase is ${approve ? 'approved' : 'declined'}.`
           }}

@@ -10,7 +10,8 @@ import { useView } from '../views.ts'
 
 async function allSellers(): Promise<ManagedAccountBody[]> {
   let page: PageBody<ManagedAccountBody> = await call('GET /v1/accounts', {
-    query: { role: 'seller', limit: 100 },
+    role: 'seller',
+    limit: 100,
   })
   const all = [...page.items]
   while (page.next !== null) {

@@ -23,7 +23,7 @@ function freeNumber(rows: readonly Category[], saved: readonly Category[]): numb
 export function Categories({ settings }: { readonly settings: SettingsBody }) {
   const [rows, setRows] = useState(settings.categories)
   const { isBusy, error, submit } = useWork(async () => {
-    setRows((await call('PATCH /v1/settings', { body: { categories: rows } })).categories)
+    setRows((await call('PATCH /v1/settings', { categories: rows })).categories)
     return 'The categories are saved.'
   })
   const free = freeNumber(rows, settings.categories)

@@ -35,7 +35,7 @@ function Words({ settings: { front } }: Props) {
   const [text, setText] = useState(front.text)
   const [sellWithUs, setSellWithUs] = useState(front.sellWithUs)
   const { isBusy, error, submit } = useWork(async () => {
-    await call('PATCH /v1/settings/front', { body: { headline, text, sellWithUs } })
+    await call('PATCH /v1/settings/front', { headline, text, sellWithUs })
     return 'The front page is saved.'
   })
   return (
@@ -79,11 +79,7 @@ function Words({ settings: { front } }: Props) {
 function FrontPicture({ settings: { front } }: Props) {
   const save = async (file?: File) => {
     const picture = file ? await shrink(file, pictureShape) : ''
-    await act(() =>
-      call('PATCH /v1/settings/front', {
-        body: { picture: picture && stripBase64(picture) },
-      }),
-    )
+    await act(() => call('PATCH /v1/settings/front', { picture: picture && stripBase64(picture) }))
   }
   return (
     <PictureCard name="picture" isThere={Boolean(front.picture)} save={save}>

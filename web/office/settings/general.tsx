@@ -45,7 +45,7 @@ function Looks({ settings }: Props) {
   const colour = typed.trim().toLowerCase()
   const valid = colourPattern.test(colour) ? colour : undefined
   const { isBusy, error, submit } = useWork(async () => {
-    await call('PATCH /v1/settings', { body: { name, colour } })
+    await call('PATCH /v1/settings', { name, colour })
     return 'The name and the colour are saved.'
   })
   return (
@@ -125,7 +125,7 @@ function Logo({ settings: { logo } }: Props) {
     const base64 = file && (await shrink(file, logoShape))
     await act(() =>
       base64
-        ? call('PUT /v1/settings/logo', { body: { base64: stripBase64(base64) } })
+        ? call('PUT /v1/settings/logo', { base64: stripBase64(base64) })
         : call('DELETE /v1/settings/logo'),
     )
   }
@@ -141,7 +141,7 @@ function Logo({ settings: { logo } }: Props) {
 
 function Approval({ settings: { sellersNeedApproval: isOn } }: Props) {
   const { isBusy, error, submit } = useWork(async () => {
-    await call('PATCH /v1/settings', { body: { sellersNeedApproval: !isOn } })
+    await call('PATCH /v1/settings', { sellersNeedApproval: !isOn })
     return isOn ? 'New sellers can now sell at once.' : 'New sellers now need your approval.'
   })
   return (
@@ -166,7 +166,7 @@ function Approval({ settings: { sellersNeedApproval: isOn } }: Props) {
 
 function Setup({ settings: { sellersNeedSetup: isOn } }: Props) {
   const { isBusy, error, submit } = useWork(async () => {
-    await call('PATCH /v1/settings', { body: { sellersNeedSetup: !isOn } })
+    await call('PATCH /v1/settings', { sellersNeedSetup: !isOn })
     return `Sellers ${isOn ? 'no longer' : 'now'} need shipping rates and legal details.`
   })
   return (

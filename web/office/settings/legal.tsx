@@ -87,7 +87,7 @@ function Row({ slug, title, onEdit }: Listed & { readonly onEdit: () => void }) 
                 verb="Remove it"
                 look="danger"
                 work={async () => {
-                  await call('DELETE /v1/settings/pages/{slug}', { params: { slug } })
+                  await call('DELETE /v1/settings/pages/{slug}', slug)
                   return `${name} is removed.`
                 }}
               >
@@ -102,9 +102,7 @@ function Row({ slug, title, onEdit }: Listed & { readonly onEdit: () => void }) 
 }
 
 function Existing({ slug, onClose }: Closing & { readonly slug: string }) {
-  const page = useLoad(slug, () =>
-    asOperator(() => call('GET /v1/settings/pages/{slug}', { params: { slug } })),
-  )
+  const page = useLoad(slug, () => asOperator(() => call('GET /v1/settings/pages/{slug}', slug)))
   return (
     <>
       <Loaded from={page}>
@@ -140,7 +138,7 @@ function Editor({ page, others, onClose }: EditorProps) {
   // Saving would replace that page.
   const isTaken = others.some((other) => other.slug === slug)
   const { isBusy, error, submit } = useWork(async () => {
-    await call('PUT /v1/settings/pages/{slug}', { params: { slug }, body: { title, text } })
+    await call('PUT /v1/settings/pages/{slug}', slug, { title, text })
     return `${isolated(title)} is published.`
   }, onClose)
   return (

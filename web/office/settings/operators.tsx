@@ -1,6 +1,5 @@
 /** Who the operators are, and one's own login. */
 import { KeyRound, Trash2, UserRoundPlus } from 'lucide-preact'
-import { slow } from '../../../office/api/client.ts'
 import type { OperatorBody } from '../../../office/api/marketplace-bodies.ts'
 import { NEW_PASSWORD_HINT } from '../../kit/account/parts.tsx'
 import { Badge, Field, HiddenUsername } from '../../kit/components.tsx'
@@ -71,10 +70,7 @@ function Add({ hasTotp }: Own) {
           fields={['username', 'password', 'totpCode']}
           work={async (text) => {
             const request = { username: text('username').trim(), password: text('password') }
-            const { username } = await call('POST /v1/operators', {
-              ...slow,
-              body: { ...request, ...codeIn(text) },
-            })
+            const { username } = await call('POST /v1/operators', { ...request, ...codeIn(text) })
             return `${isolated(username)} is an operator.`
           }}
         >
@@ -116,7 +112,7 @@ function Remove({ username }: { readonly username: string }) {
           verb="Remove"
           look="danger"
           work={async () => {
-            await call('DELETE /v1/operators/{username}', { params: { username } })
+            await call('DELETE /v1/operators/{username}', username)
             return `${name} is no longer an operator.`
           }}
         >
@@ -138,10 +134,7 @@ function ChangePassword({ hasTotp }: Own) {
           fields={['currentPassword', 'newPassword', 'totpCode']}
           work={async (text) => {
             const request = { currentPassword: text('current'), newPassword: text('new') }
-            await call('POST /v1/me/password', {
-              ...slow,
-              body: { ...request, ...codeIn(text) },
-            })
+            await call('POST /v1/me/password', { ...request, ...codeIn(text) })
             return 'Your password is changed.'
           }}
         >

@@ -17,7 +17,7 @@ export function Receipts() {
             </p>
             <LegalDetailsForm
               details={legal}
-              save={(details) => act(() => call('PUT /v1/legal-details', { body: details }))}
+              save={(details) => act(() => call('PUT /v1/legal-details', details))}
             />
           </Card>
         </div>

@@ -1,7 +1,6 @@
 /** Turning one's own one-time codes on and off. */
 import { ShieldCheck, ShieldOff } from 'lucide-preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import { slow } from '../../../office/api/client.ts'
 import type { TotpSecretBody } from '../../../office/api/marketplace-bodies.ts'
 import { Button, Field, HiddenUsername, Notice } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
@@ -64,10 +63,7 @@ function TurnOn(closing: Closing) {
       work={async (text) => {
         const proof = { password: text('password'), totpCode: text('code') }
         const setup = text('setup') === '' ? {} : { setupCode: text('setup') }
-        await call('POST /v1/me/totp/on', {
-          ...slow,
-          body: { totpSecret, ...proof, ...setup },
-        })
+        await call('POST /v1/me/totp/on', { totpSecret, ...proof, ...setup })
         return 'From now on, your login asks for a code.'
       }}
     >
@@ -126,10 +122,7 @@ function TurnOff(closing: Closing) {
       look="danger"
       fields={fields}
       work={async (text) => {
-        await call('POST /v1/me/totp/off', {
-          ...slow,
-          body: { password: text('password'), totpCode: text('code') },
-        })
+        await call('POST /v1/me/totp/off', { password: text('password'), totpCode: text('code') })
         return 'Your login no longer asks for a code.'
       }}
     >

@@ -52,11 +52,12 @@ function WithdrawalDialog({ order, onChange, onClose }: Props & { readonly onClo
     run(async () => {
       await session
         .require(() =>
-          call('POST /v1/orders/{id}/withdrawals', {
-            params: { id: order.id },
-            body: { lines },
-            idempotencyKey: key.current,
-          }),
+          call(
+            'POST /v1/orders/{id}/withdrawals',
+            order.id,
+            { lines },
+            { idempotencyKey: key.current },
+          ),
         )
         .finally(onChange)
       toast('We have received your withdrawal.')

@@ -26,7 +26,7 @@ export async function writeFrontPage({ own }: Scene): Promise<void> {
   const office = createOfficeClient({ servers: [own.report.office], giveUpAfterMs: 60_000 })
   try {
     await office.login({ username: operator, password })
-    await office.call('PATCH /v1/settings/front', { body: { headline: 'Made on the hill' } })
+    await office.call('PATCH /v1/settings/front', { headline: 'Made on the hill' })
   } finally {
     office.close()
   }

@@ -65,13 +65,14 @@ export function storedOrderTests(
     onTestFinished(() => office.close())
     await office.login({ username: operator, password })
     const [open, paid] = (await seller.listPayouts()).items
-    const { fetches } = await office.call('GET /v1/payout-runs/{id}', {
-      params: { id: paid?.id.replace(/-.*/, '') ?? '' },
-    })
+    const { fetches } = await office.call(
+      'GET /v1/payout-runs/{id}',
+      paid?.id.replace(/-.*/, '') ?? '',
+    )
     expect(fetches).toMatchObject([{ operator: null }])
-    await office.call('POST /v1/payouts/{id}/paid', {
-      params: { id: open?.id ?? '' },
-      body: { reference: 'Transfer 2', withoutFile: true },
+    await office.call('POST /v1/payouts/{id}/paid', open?.id ?? '', {
+      reference: 'Transfer 2',
+      withoutFile: true,
     })
     // Three units stay sold, with the postage of four orders.
     expect(await seller.balance()).toMatchObject({
