@@ -98,10 +98,6 @@ export const lookAlike = z
   })
   .meta({ id: 'LookAlike' })
 
-export const nameAccepted = z.object({
-  wasListed: z.boolean().meta({ description: 'False: there was nothing to accept.' }),
-})
-
 export const item = z
   .object({
     ...shared.item.shape,
@@ -247,8 +243,6 @@ export const itemsChanged = z.object({
   items: z.array(item),
   reportsClosed: fromZero,
 })
-
-export const reportsDismissed = z.object({ reportsClosed: fromZero })
 
 export type AccountNameBody = z.infer<typeof accountName>
 export type ActionBody = z.infer<typeof action>

@@ -144,10 +144,3 @@ export type OfficeSettings = Omit<SiteSettings, 'deskUrl' | 'shopUrl'> & {
   readonly shopUrl: string | null
   readonly deskUrl: string | null
 }
-
-export const links = z.object({
-  clusterPage: z
-    .string()
-    .nullable()
-    .meta({ description: 'With its key. Null: this office does not know it.' }),
-})

@@ -2,7 +2,8 @@
 import { z } from 'zod'
 import { plural } from '../../common/plural.ts'
 import type { Item__Output } from '../../db-products/api.ts'
-import { itemsChanged, type ItemsChangedBody, reportsDismissed } from '../api/bodies.ts'
+import { fromZero } from '../../roles/api/bodies.ts'
+import { itemsChanged, type ItemsChangedBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
 import { noteFlag, reasonFlag } from '../cli/terms.ts'
 import { type Begun, finishing, withAuditLog } from './audit-log.ts'
@@ -124,7 +125,7 @@ export const dismissReports = define({
   summary: 'Close the reports of an item, and leave it on sale',
   params: requests.itemKey,
   body: requests.withNote,
-  answer: reportsDismissed,
+  answer: z.object({ reportsClosed: fromZero }),
   problems: ['ITEM_NOT_FOUND'],
   harmless: true,
   async run(call, { id, note }) {

@@ -11,12 +11,7 @@ import * as field from '../../roles/api/fields.ts'
 import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { printResult, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
 import { timeOf } from '../../roles/server/wire.ts'
-import {
-  lookAlike,
-  type LookAlikeBody,
-  type ManagedAccountBody,
-  nameAccepted,
-} from '../api/bodies.ts'
+import { lookAlike, type LookAlikeBody, type ManagedAccountBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
 import { wordsColumn } from '../cli/columns.ts'
 import type { Connection } from '../cli/connection.ts'
@@ -119,7 +114,9 @@ export const acceptName = define({
     }),
     note: requests.note,
   }),
-  answer: nameAccepted,
+  answer: z.object({
+    wasListed: z.boolean().meta({ description: 'False: there was nothing to accept.' }),
+  }),
   problems: ['ACCOUNT_NOT_FOUND', 'ILLEGAL_TRANSITION'],
   harmless: true,
   async run(call, { id, name, note }) {

@@ -116,8 +116,6 @@ export const run = z
   })
   .meta({ id: 'PayoutRun' })
 
-export const runList = z.object({ items: z.array(run).meta({ description: 'Newest first.' }) })
-
 const fetched = z.object({
   serial: fromOne.meta({ description: 'Of its entry in the record.' }),
   at: time,
@@ -189,11 +187,6 @@ export const bankFile = z.object({
     description: 'A second file, with the payouts that SEPA cannot pay. Pay them in another way.',
   }),
   warnings,
-})
-
-export const runPaid = z.object({
-  run,
-  marked: fromZero.meta({ description: 'How many payouts this request has marked.' }),
 })
 
 export const payoutMarked = z.object({

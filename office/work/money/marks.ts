@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
 import type { PayoutState } from '../../../common/ledger/payouts.ts'
 import type { Payout__Output } from '../../../db-products/api.ts'
+import { fromZero } from '../../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
@@ -223,7 +224,10 @@ export const markRunPaid = define({
   description: 'Payouts that are in another file, or in none, stay open.',
   params: runKey,
   body: runPaying,
-  answer: body.runPaid,
+  answer: z.object({
+    run: body.run,
+    marked: fromZero.meta({ description: 'How many payouts this request has marked.' }),
+  }),
   problems: ['PAYOUT_NOT_FOUND', 'PAYOUT_REFUSED'],
   async run(call, { id: runId, ...paying }) {
     const { reference: note } = paying

@@ -1,5 +1,6 @@
 /** Runs of payouts. Each products group makes its own part, so a run can be interrupted. */
 import { createHash } from 'node:crypto'
+import { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
 import type { PayoutState } from '../../../common/ledger/payouts.ts'
 import { formatMoney } from '../../../common/money.ts'
@@ -80,7 +81,7 @@ export const listRuns = define({
   route: 'GET /v1/payout-runs',
   summary: 'List the newest runs',
   query: requests.page.pick({ limit: true }),
-  answer: body.runList,
+  answer: z.object({ items: z.array(body.run).meta({ description: 'Newest first.' }) }),
   async run(call, query) {
     const request = { context: {}, ...query }
     const { runs } = await call.office.products.listRuns(request, call.withDeadline())
