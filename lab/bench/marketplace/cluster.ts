@@ -105,6 +105,10 @@ export class NewCluster {
       PICTURES_S3_URL: '',
       ...withoutBackups,
       OPERATOR_EMAIL: '',
+      PORTAL_KEYS: '',
+      FEED_KEYS: '',
+      MQTT_URL: '',
+      WEBHOOK_URLS: '',
     }
     const given = { ...inherited, PATH, ...generousLimits, ...unused, ...setup.settings }
     this.#setup = setup
