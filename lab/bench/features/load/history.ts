@@ -3,21 +3,21 @@
  * replicas compare their rows, and in a new one. They are measured in turns.
  */
 import { Command } from 'commander'
-import { withDeadline } from '../../../operations/cluster/office/calls.ts'
-import { adminOf } from '../../../operations/cluster/groups/present.ts'
+import { withDeadline } from '../../../../operations/cluster/office/calls.ts'
+import { adminOf } from '../../../../operations/cluster/groups/present.ts'
 import {
   type PlannedProcess,
   planCluster,
   replicaGroups,
-} from '../../../operations/cluster/plan.ts'
-import { askReplica, readReplication } from '../../../operations/cluster/status/status.ts'
-import { seedGenerated } from '../../../operations/demo/seed.ts'
-import { basePortOption, benchmark, type Report, type Scope } from '../benchmark.ts'
-import { positive, say } from '../command-line.ts'
-import { NewCluster, type Target } from '../marketplace/cluster.ts'
-import { measureLoad, portsApart, type Side } from '../marketplace/turns.ts'
-import { formatRuns, machineLine, sum, table } from '../report.ts'
-import { requireFillable, type Size, startFilled, withSizeOptions } from './fill.ts'
+} from '../../../../operations/cluster/plan.ts'
+import { askReplica, readReplication } from '../../../../operations/cluster/status/status.ts'
+import { seedGenerated } from '../../../../operations/demo/seed.ts'
+import { basePortOption, benchmark, type Report, type Scope } from '../../benchmark.ts'
+import { positive, say } from '../../command-line.ts'
+import { NewCluster, type Target } from '../../marketplace/cluster.ts'
+import { measureLoad, portsApart, type Side } from '../../marketplace/turns.ts'
+import { formatRuns, machineLine, sum, table } from '../../report.ts'
+import { requireFillable, type Size, startFilled, withSizeOptions } from '../../history/fill.ts'
 
 type Flags = Size &
   Readonly<Record<'newItems' | 'clients' | 'seconds' | 'warmUp' | 'repeat' | 'basePort', number>>

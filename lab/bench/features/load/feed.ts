@@ -2,14 +2,14 @@
  * `./agora bench feed`: how long a new reader of the feed needs, and what it costs those who write.
  */
 import { Command } from 'commander'
-import { seedGenerated } from '../../../operations/demo/seed.ts'
-import { PortalClient } from '../../../portals/client.ts'
-import { basePortOption, benchmark, type Report, type Scope } from '../benchmark.ts'
-import { positive, say, someOf } from '../command-line.ts'
-import { machineLine, formatRatios, median, table } from '../report.ts'
-import { NewCluster, type Target } from './cluster.ts'
-import { Crowd } from './crowd.ts'
-import { type MixName, mixes } from './mixes.ts'
+import { seedGenerated } from '../../../../operations/demo/seed.ts'
+import { PortalClient } from '../../../../portals/client.ts'
+import { basePortOption, benchmark, type Report, type Scope } from '../../benchmark.ts'
+import { positive, say, someOf } from '../../command-line.ts'
+import { machineLine, formatRatios, median, table } from '../../report.ts'
+import { NewCluster, type Target } from '../../marketplace/cluster.ts'
+import { Crowd } from '../../marketplace/crowd.ts'
+import { type MixName, mixes } from '../../marketplace/mixes.ts'
 
 type FeedFlags = {
   readonly items: number

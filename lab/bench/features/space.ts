@@ -18,9 +18,9 @@ import { NewCluster, smallestFlags, type Target } from '../marketplace/cluster.t
 import { portsApart } from '../marketplace/turns.ts'
 import { inDatabaseOf } from '../marketplace/database.ts'
 import { machineLine, sum, table } from '../report.ts'
-import { requireFillable, type Size, startFilled, untilAtRest, withSizeOptions } from './fill.ts'
-import { serialsWithPhoto } from './photo.ts'
-import { placeOrders, uploadPhotos } from './trade.ts'
+import { requireFillable, type Size, startFilled, untilAtRest, withSizeOptions } from '../history/fill.ts'
+import { serialsWithPhoto } from '../history/photo.ts'
+import { placeOrders, uploadPhotos } from '../history/trade.ts'
 
 type Flags = Size & Readonly<Record<'sample' | 'basePort', number>>
 
