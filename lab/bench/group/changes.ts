@@ -1,5 +1,6 @@
 /** Changes the members of a measured group, as an operator does. */
 import { AppError } from '../../../common/errors.ts'
+import { closing } from '../../../platform/closing.ts'
 import type { GroupAction } from '../../../replication/replicated-log.ts'
 import type { Group } from './group.ts'
 import type { GroupMember } from './member.ts'
@@ -8,21 +9,17 @@ const administerWithinMs = 30_000
 
 /** Repeats the request while the group refuses it: it must first hear from a restarted member. */
 export async function administer(group: Group, action: GroupAction): Promise<void> {
-  const operator = group.operator()
-  try {
-    await group.until(`the group accepts ${action.kind}`, async () => {
-      const deadline = { atUnixMs: Date.now() + administerWithinMs }
-      return await operator.administer(action, deadline).then(
-        () => true,
-        (error: unknown) => {
-          if (error instanceof AppError && error.code === 'MEMBERSHIP_REFUSED') return undefined
-          throw error
-        },
-      )
-    })
-  } finally {
-    operator.close()
-  }
+  using operator = closing(group.operator())
+  await group.until(`the group accepts ${action.kind}`, async () => {
+    const deadline = { atUnixMs: Date.now() + administerWithinMs }
+    return await operator.administer(action, deadline).then(
+      () => true,
+      (error: unknown) => {
+        if (error instanceof AppError && error.code === 'MEMBERSHIP_REFUSED') return undefined
+        throw error
+      },
+    )
+  })
 }
 
 /** Resolves when all others know of it, and serve. Its process still runs. */

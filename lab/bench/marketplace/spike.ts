@@ -9,6 +9,7 @@ import { PaymentLedger } from '../../../operations/backup/payments.ts'
 import { newWrite, withDeadline } from '../../../operations/cluster/office/calls.ts'
 import type { Cluster } from '../../../operations/cluster/cluster.ts'
 import { serverUrls } from '../../../operations/cluster/plan.ts'
+import { closing, closingAll } from '../../../platform/closing.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
@@ -66,25 +67,22 @@ export async function runSpike(cluster: Cluster, options: SpikeOptions): Promise
     const client = createBuyerClient({ servers, onServerChange, giveUpAfterMs })
     return { client, tier: n % options.premiumEvery === 0 ? 'premium' : 'standard' }
   })
-  try {
-    await logIn(cluster, buyers)
-    return { ...(await spike(cluster, buyers, options)), overloaded }
-  } finally {
-    for (const { client } of buyers) client.close()
-  }
+  using _clients = closingAll(buyers.map(({ client }) => client))
+  await logIn(cluster, buyers)
+  return { ...(await spike(cluster, buyers, options)), overloaded }
 }
 
 async function logIn({ config }: Cluster, buyers: readonly Buyer[]): Promise<void> {
   const logger = createLogger({ name: 'spike', level: 'silent' })
   const secret = config.clusterSecret
-  const customers = createCustomersClient({ members: config.customerDbs, secret, logger })
+  using customers = closing(createCustomersClient({ members: config.customerDbs, secret, logger }))
   await eachOf(buyers, async ({ client, tier }) => {
     const account = { username: randomUUID().slice(0, 18), password }
     const { id: accountId } = await client.createAccount(account)
     await client.login(account)
     if (tier === 'premium')
       await customers.setTier({ context: newWrite(), accountId, tier }, withDeadline())
-  }).finally(() => customers.close())
+  })
 }
 
 async function spike(cluster: Cluster, buyers: readonly Buyer[], options: SpikeOptions) {

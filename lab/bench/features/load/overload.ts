@@ -6,8 +6,9 @@ import { pick, seededRandom } from '../../../../common/random.ts'
 import { readStatus } from '../../../../operations/cluster/status/status.ts'
 import { drawWord } from '../../../../operations/demo/generated.ts'
 import { packageRoot } from '../../../../platform/assets.ts'
+import { closing, closingAll } from '../../../../platform/closing.ts'
 import { readOrEmpty } from '../../../../platform/missing-files.ts'
-import { close, newScope, type Scope } from '../../benchmark.ts'
+import type { Scope } from '../../benchmark.ts'
 import type { Target } from '../../marketplace/cluster.ts'
 import type { Market } from '../market.ts'
 import { check, type Figures, measured, type Row } from '../row.ts'
@@ -40,14 +41,13 @@ export async function browsing({ buyer, target, scope, loadMs }: Market): Promis
   const random = seededRandom(1)
   const visit = (title: string, path: () => string, header: string, urls = target.buyers): Row =>
     measured(title, async () => {
-      await using own = newScope(scope.signal)
-      const servers = urls.map((url) => own.stops.adopt(new Connections(url), close))
+      using servers = closingAll(urls.map((url) => new Connections(url)))
       const request = (): string => `GET ${path()} HTTP/1.1\r\nHost: agora\r\n${header}\r\n\r\n`
       const callers: Callers = {
         call: (onAnswer) => pick(servers, random).send(request(), onAnswer),
         giveUpAfter: (ms) => servers.forEach((server) => void server.giveUpAfter(ms)),
       }
-      const load = own.stops.use(new Load(callers, 30_000, scope.signal))
+      using load = new Load(callers, 30_000, scope.signal)
       // The first half of the time warms up.
       await load.closedLoop(10, loadMs / 2)
       const outcomes = await load.closedLoop(10, loadMs / 2)
@@ -80,17 +80,10 @@ export const overload = (market: Market): Row[] => [
   measured('the mix `shop`', () => overrun(market)),
 ]
 
-async function overrun({
-  target,
-  loadMs,
-  size,
-  miss,
-  scope: { signal },
-}: Market): Promise<Figures> {
-  await using scope = newScope(signal)
-  const shoppers = scope.stops.adopt(new Shoppers(target.buyers), close)
-  const load = scope.stops.use(new Load(shoppers, clientsGiveUpMs, signal))
-  await shoppers.gather(target.buyers, signal)
+async function overrun({ target, loadMs, size, miss, scope }: Market): Promise<Figures> {
+  using shoppers = closing(new Shoppers(target.buyers))
+  using load = new Load(shoppers, clientsGiveUpMs, scope.signal)
+  await shoppers.gather(target.buyers, scope.signal)
   const rateWith = async (clients: number): Promise<number> => {
     const outcomes = await load.closedLoop(clients, loadMs)
     await load.answered()

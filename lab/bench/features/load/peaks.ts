@@ -2,7 +2,7 @@
 import { killProcess } from '../../../../operations/cluster/control/control.ts'
 import { generousLimits } from '../../../../operations/cluster/generous-limits.ts'
 import { signUp } from '../../../../operations/demo/people.ts'
-import { close, newScope } from '../../benchmark.ts'
+import { closing } from '../../../../platform/closing.ts'
 import { runSpike } from '../../marketplace/spike.ts'
 import { Street } from '../../marketplace/street.ts'
 import { measureSpread, measureTill } from '../../marketplace/tills.ts'
@@ -51,15 +51,15 @@ export async function spike({ target, size, loadMs }: Market): Promise<Row[]> {
 }
 
 export async function stores(market: Market): Promise<Row[]> {
-  const { target, size, scope } = market
+  const { target, size } = market
   const seller = newSeller(market)
   await signUp(seller, 'with-stores')
   const [sales, orders] = [Math.ceil(size.orders / 5), Math.ceil(size.orders / 250)]
   // Its tills are closed afterwards, or they would load the marketplace for the next feature.
   const inStreet = (title: string, work: (street: Street) => Promise<Figures>): Row =>
     measured(title, async () => {
-      await using own = newScope(scope.signal)
-      return await work(own.stops.adopt(new Street(seller, target.sellers, target.currency), close))
+      using street = closing(new Street(seller, target.sellers, target.currency))
+      return await work(street)
     })
   return [
     inStreet(`${sales} sales online, and as many offline`, async (street) => {

@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto'
 import { createBuyerClient } from '../../../../buyer/api.ts'
 import { pick, seededRandom } from '../../../../common/random.ts'
 import { goodCard, signUp } from '../../../../operations/demo/people.ts'
+import { closing } from '../../../../platform/closing.ts'
 import type { ItemBody } from '../../../../roles/api/bodies.ts'
 import { pathWithQuery } from '../../../../roles/api/http-client.ts'
 import { searches } from '../../marketplace/mixes.ts'
@@ -89,27 +90,23 @@ export class Shoppers {
   }
 
   async #prepare(servers: readonly string[]): Promise<void> {
-    const client = createBuyerClient({ servers })
-    try {
-      await signUp(client, `bench-${randomUUID().slice(0, 12)}`)
-      const paths = ['/v1/cart', '/v1/purchases']
-      let items: readonly ItemBody[] = []
-      while (items.length === 0) {
-        items = (await client.search(this.#query())).items.filter(({ quantity }) => quantity >= 20)
-      }
-      for (let looks = 0; looks < looksPerBrowse; looks += 1) {
-        const { keywords: keyword, ...query } = this.#query()
-        const { id, sellerId } = pick(items, this.#random)
-        paths.push(pathWithQuery('/v1/items', { ...query, keyword }))
-        paths.push(`/v1/items/${id}`, `/v1/sellers/${sellerId}/rating`)
-        this.#itemIds.push(id)
-      }
-      const { token = '' } = client
-      this.#reads.push(...paths.map((path) => Buffer.from(`${head('GET', path, token)}\r\n`)))
-      this.#free.push({ token, lines: 0 })
-    } finally {
-      client.close()
+    using client = closing(createBuyerClient({ servers }))
+    await signUp(client, `bench-${randomUUID().slice(0, 12)}`)
+    const paths = ['/v1/cart', '/v1/purchases']
+    let items: readonly ItemBody[] = []
+    while (items.length === 0) {
+      items = (await client.search(this.#query())).items.filter(({ quantity }) => quantity >= 20)
     }
+    for (let looks = 0; looks < looksPerBrowse; looks += 1) {
+      const { keywords: keyword, ...query } = this.#query()
+      const { id, sellerId } = pick(items, this.#random)
+      paths.push(pathWithQuery('/v1/items', { ...query, keyword }))
+      paths.push(`/v1/items/${id}`, `/v1/sellers/${sellerId}/rating`)
+      this.#itemIds.push(id)
+    }
+    const { token = '' } = client
+    this.#reads.push(...paths.map((path) => Buffer.from(`${head('GET', path, token)}\r\n`)))
+    this.#free.push({ token, lines: 0 })
   }
 
   #query() {
