@@ -10,15 +10,11 @@ import { positive, positives, someOf } from './command-line.ts'
 import { failuresBench } from './failures/command.ts'
 import { victimCommand } from './failures/victim.ts'
 import { featuresBench } from './features/command.ts'
-import { feedBench } from './features/load/feed.ts'
 import { idleBench } from './marketplace/idle.ts'
 import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { measureTogether } from './marketplace/together.ts'
 import { type MarketplaceFlags, measureInTurns } from './marketplace/turns.ts'
-import { backupBench } from './features/load/backup.ts'
-import { historyBench } from './features/load/history.ts'
-import { spaceBench } from './features/space.ts'
 import { raftBench } from './raft.ts'
 import { relevanceBench } from './relevance.ts'
 
@@ -70,10 +66,6 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(featuresBench())
     .addCommand(idleBench())
     .addCommand(frontPageBench())
-    .addCommand(feedBench())
-    .addCommand(historyBench())
-    .addCommand(backupBench())
-    .addCommand(spaceBench())
     .addCommand(raftBench())
     .addCommand(broadcastBench())
     .addCommand(relevanceBench())

@@ -8,12 +8,16 @@ import { commands, ledger, reads, recovery } from './commands.ts'
 import { consortium, openPartners } from './consortium.ts'
 import { engines } from './engines.ts'
 import { files } from './files.ts'
+import { backup } from './load/backup.ts'
 import { catalogue } from './load/catalogue.ts'
 import { changes, checkout, openWithBackups } from './load/checkout.ts'
+import { feed, openWithPortal } from './load/feed.ts'
+import { history, openOldOrNew } from './load/history.ts'
 import { browsing, overload } from './load/overload.ts'
 import { openForSpike, spike, stores } from './load/peaks.ts'
 import { openFilled, openWhole } from './market.ts'
 import { office } from './office.ts'
+import { space } from './space.ts'
 import { desk, orders, shop, trade } from './trade.ts'
 import { type Stage, stage } from './turns.ts'
 
@@ -52,6 +56,18 @@ const stages: readonly Stage[] = [
   }),
   stage(['large'], openPartners, {
     consortium: { rows: consortium, about: "taking in a partner's items, and buying them" },
+  }),
+  stage(['large'], openWithPortal, {
+    feed: { rows: feed, about: 'a reader joins the feed while people write' },
+  }),
+  stage(['large', 'small'], openOldOrNew, {
+    history: { rows: history, about: 'years of trade while rows are compared, beside none' },
+  }),
+  stage(['large', 'small'], openFilled, {
+    backup: { rows: backup, about: 'encrypted backups while people buy (Linux; weed in PATH)' },
+  }),
+  stage(['large'], async (side) => side, {
+    space: { rows: space, about: 'the bytes of an item, an order and a photo (weed in PATH)' },
   }),
 ]
 
@@ -103,6 +119,6 @@ async function measure(names: readonly string[], flags: Flags, { signal }: Scope
   }
   const sizes = `Small is ${items} items and ${orders} orders, and large ${times} times as much.`
   const report = table(['feature', 'what', 'large', 'small', 'ratio'], lines)
-  const paragraphs = [`${machineLine()} ${sizes}`, report, ...problems]
+  const paragraphs = [`${machineLine()} ${sizes}`, report, ...new Set(problems)]
   return { paragraphs, isFailed: problems.length > 0 }
 }

@@ -9,11 +9,14 @@ import { goodCard, lamp, password, signUp } from '../../../operations/demo/peopl
 import { seedGenerated } from '../../../operations/demo/seed.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import type { Environment } from '../../../platform/config-reader.ts'
+import { type Seaweed, startSeaweed } from '../../../platform/s3/seaweed.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { close } from '../benchmark.ts'
 import { say } from '../command-line.ts'
 import { startFilled } from '../history/fill.ts'
 import { NewCluster, smallestFlags, type Target, thisBuild } from '../marketplace/cluster.ts'
+import { Crowd, type Measured, type RunOptions } from '../marketplace/crowd.ts'
+import { type MixName, mixes } from '../marketplace/mixes.ts'
 import { type Row, type Side, timedAfter } from './row.ts'
 
 /** The seller has all sales, and the first 10,000 items. */
@@ -41,9 +44,8 @@ export function newSmallestCluster({ scope }: Side): NewCluster {
   return new NewCluster(scope, { flags: [...smallestFlags, '--portals', '1'], settings })
 }
 
-/** It has one process of each kind, and has traded for three years. */
-export async function openFilled(side: Side): Promise<Market> {
-  const cluster = newSmallestCluster(side)
+/** It has traded for three years. */
+export async function openFilled(side: Side, cluster = newSmallestCluster(side)): Promise<Market> {
   const { size, basePort, scope } = side
   return await logIn(side, cluster, await startFilled(cluster, { ...size, basePort }, scope.signal))
 }
@@ -54,15 +56,23 @@ type Differences = {
   readonly items?: number
 }
 
-/** It has all the processes of `npm start`, some generated items, and no orders. */
-export async function openWhole(side: Side, differences: Differences = {}): Promise<Market> {
-  const { settings, flags = [], items = 1_000 } = differences
-  say('Starting a marketplace ...')
-  const cluster = new NewCluster(side.scope, {
+/** It has all the processes of `npm start`. */
+export function newWholeCluster(
+  side: Side,
+  { settings, flags = [] }: Differences = {},
+): NewCluster {
+  return new NewCluster(side.scope, {
     flags: [...(thisBuild.flags ?? []), ...flags],
     // Hundreds of buyers sign up, so their passwords are cheap to hash.
     settings: { ...lasting, ARGON2_MEMORY_KIB: '1024', PAYMENT_APPROVAL_RATE: '1', ...settings },
   })
+}
+
+/** It has some generated items, and no orders. */
+export async function openWhole(side: Side, differences: Differences = {}): Promise<Market> {
+  const { items = 1_000 } = differences
+  say('Starting a marketplace ...')
+  const cluster = newWholeCluster(side, differences)
   const target = await cluster.start(side.basePort)
   await seedGenerated({ ...target, servers: target.sellers }, items, side.scope.signal)
   await signUp(newBuyer({ ...side, target }), logins.buyer.username)
@@ -97,6 +107,28 @@ export function newSeller({ scope, target }: Place, giveUpAfterMs = 60_000): Sel
 export function newBuyer({ scope, target }: Place): BuyerClient {
   const options = { servers: target.buyers, ca: target.ca, signal: () => scope.signal }
   return scope.stops.adopt(createBuyerClient(options), close)
+}
+
+/** Lets the crowd work. Between two such runs it waits. */
+type Trade = (warmUpMs: number, measuredMs: RunOptions['measuredMs']) => Promise<Measured>
+
+export async function gatherCrowd(market: Market, mix: MixName, count: number): Promise<Trade> {
+  const { signal, stops } = market.scope
+  const crowd = stops.adopt(new Crowd(market.target), close)
+  await crowd.gather(mixes[mix], count, signal)
+  return async (warmUpMs, measuredMs) => {
+    const run = await crowd.run({ warmUpMs, measuredMs, signal })
+    const errors = Object.keys(run.toTheEnd.errors)
+    if (errors.length > 0) market.miss(`no call of the mix \`${mix}\` fails (${errors.join(', ')})`)
+    return run
+  }
+}
+
+/** Starts SeaweedFS, on ports that no marketplace uses. Resolves with the settings for pictures. */
+export async function startBucket({ folder, basePort, scope }: Side): Promise<Seaweed['settings']> {
+  const weed = await startSeaweed(join(folder, 'bucket'), basePort + 190)
+  scope.stops.defer(() => weed.stop())
+  return weed.settings
 }
 
 /** Puts up an item that never sells out, and resolves with its id. */

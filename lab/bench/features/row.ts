@@ -4,6 +4,7 @@ import type { Size } from '../history/fill.ts'
 
 /** One column of the report. Features get this, or a `Market`, which has it too. */
 export type Side = {
+  readonly isLarge: boolean
   readonly size: Size
   /** How long a load is measured. */
   readonly loadMs: number

@@ -1,36 +1,24 @@
 /**
- * `./agora bench space`: the bytes that an item, an order and a photo take, and what photos in an
- * object store add to a large marketplace.
+ * The bytes that an item, an order and a photo take, and what photos in an object store add to a
+ * large marketplace.
  */
-import { createReadStream, mkdtempDisposableSync, rmSync, statSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { createReadStream, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { createGunzip, gzipSync } from 'node:zlib'
-import { Command } from 'commander'
 import { backup } from '../../../operations/backup/backup.ts'
 import type { Line } from '../../../operations/backup/file.ts'
 import { seedGenerated } from '../../../operations/demo/seed.ts'
-import { startSeaweed } from '../../../platform/s3/seaweed.ts'
-import { basePortOption, benchmark, newScope, type Report, type Scope } from '../benchmark.ts'
-import { positive, say } from '../command-line.ts'
-import { NewCluster, smallestFlags, type Target } from '../marketplace/cluster.ts'
-import { portsApart } from '../marketplace/turns.ts'
-import { inDatabaseOf } from '../marketplace/database.ts'
-import { machineLine, sum, table } from '../report.ts'
-import { requireFillable, type Size, startFilled, untilAtRest, withSizeOptions } from '../history/fill.ts'
+import type { Environment } from '../../../platform/config-reader.ts'
+import { newScope } from '../benchmark.ts'
+import { startFilled, untilAtRest } from '../history/fill.ts'
 import { serialsWithPhoto } from '../history/photo.ts'
 import { placeOrders, uploadPhotos } from '../history/trade.ts'
-
-type Flags = Size & Readonly<Record<'sample' | 'basePort', number>>
-
-export function spaceBench(): Command {
-  const command = withSizeOptions(new Command('space'))
-    .description('measure tables and backups, also with photos in SeaweedFS (weed in PATH)')
-    .option('--sample <n>', 'real orders, from which the bytes of one are taken', positive, 500)
-    .addOption(basePortOption())
-  return benchmark(measure, command)
-}
+import { NewCluster, smallestFlags, type Target } from '../marketplace/cluster.ts'
+import { inDatabaseOf } from '../marketplace/database.ts'
+import { sum } from '../report.ts'
+import { startBucket } from './market.ts'
+import { type Figures, measured, type Row, type Side } from './row.ts'
 
 /** All replicas of a group have the same tables. */
 const flags = smallestFlags
@@ -38,36 +26,25 @@ const flags = smallestFlags
 /** Their rows expire, or their number is bounded. */
 const passingTables = 'results changes sessions carts attempts activity outbox actions'.split(' ')
 
-type Surroundings = {
-  /** For backups. */
-  readonly folder: string
-  /** The settings for the object store. */
-  readonly s3Settings: Readonly<Record<string, string>>
-}
+const places = ['products replica', 'customers replica', 'export', 'backup']
 
-async function measure(given: Flags, { signal, stops }: Scope): Promise<Report> {
-  requireFillable(given)
-  const folder = stops.use(mkdtempDisposableSync(join(tmpdir(), 'agora-space-'))).path
-  say('Starting SeaweedFS ...')
-  const weed = await startSeaweed(folder, given.basePort + portsApart)
-  stops.defer(() => weed.stop())
-  const surroundings = { folder, s3Settings: weed.settings }
-  const each = await measureEach(given, surroundings, signal)
-  say(each)
-  const whole = await measureWhole(given, surroundings, signal)
-  return { paragraphs: [machineLine(), each, whole] }
+export async function space(side: Side): Promise<Row[]> {
+  const bucket = await startBucket(side)
+  return [
+    measured('bytes for each', () => measureEach(side, bucket)),
+    measured('with photos in the bucket', () => measureWhole(side, bucket)),
+  ]
 }
 
 /** Everything goes through REST here, because copies of rows would compress too well. */
-async function measureEach(
-  { sample, basePort }: Flags,
-  { folder, s3Settings }: Surroundings,
-  signal: AbortSignal,
-): Promise<string> {
+async function measureEach(side: Side, bucket: Environment): Promise<Figures> {
+  const { size, basePort, folder } = side
+  const { signal } = side.scope
   await using scope = newScope(signal)
   const settings = { PAYOUT_HOLD_DAYS: '0', ARGON2_MEMORY_KIB: '1024' }
   const cluster = new NewCluster(scope, { flags, settings })
   const target = await cluster.start(basePort)
+  const sample = Math.ceil(size.orders / 100)
   const items = 10 * sample
   const serials = serialsWithPhoto(items, sample + Math.ceil(sample / 10))
   const [inBucket, inRows] = [serials.slice(0, sample), serials.slice(sample)]
@@ -76,14 +53,14 @@ async function measureEach(
     const tables = await tableBytes(target, passingTables)
     return [...tables, ...(await withBackup(target, folder, lastingBytes))]
   }
-  const rows: string[][] = []
+  const figures: Record<string, number> = {}
   let before = await read()
   const add = async (title: string, count: number, work: () => Promise<void>): Promise<void> => {
-    say(`${count} × ${title} ...`)
     await work()
     const after = await read()
-    const each = after.map((bytes, place) => (bytes - (before[place] ?? 0)) / count)
-    rows.push([title, String(count), ...each.map((bytes) => bytes.toFixed(0))])
+    for (const [at, place] of places.entries()) {
+      figures[`${title}, ${place}`] = ((after[at] ?? 0) - (before[at] ?? 0)) / count
+    }
     before = after
   }
   const sellers = { ...target, servers: target.sellers }
@@ -91,35 +68,29 @@ async function measureEach(
   await add('order', sample, () => placeOrders(target, sample, signal))
   await add('photo in the rows', inRows.length, () => uploadPhotos(target, inRows, signal))
   await cluster.stop()
-  await cluster.start(basePort, s3Settings)
+  await cluster.start(basePort, bucket)
   await add('photo in the bucket', sample, () => uploadPhotos(target, inBucket, signal))
-  const header = ['products replica', 'customers replica', 'export', 'backup']
-  return table(['bytes for each', 'count', ...header], rows)
+  return figures
 }
 
-async function measureWhole(
-  { items, orders, photos, basePort }: Flags,
-  { folder, s3Settings }: Surroundings,
-  signal: AbortSignal,
-): Promise<string> {
-  await using scope = newScope(signal)
-  const cluster = new NewCluster(scope, { flags, settings: s3Settings })
-  const target = await startFilled(cluster, { items, orders, photos: 0, basePort }, signal)
-  const read = async (): Promise<number[]> => {
-    say('Making a backup ...')
-    const [products = 0] = await tableBytes(target, [])
-    return [products, await withBackup(target, folder, async (path) => statSync(path).size)]
+async function measureWhole(side: Side, bucket: Environment): Promise<Figures> {
+  const { size, basePort, folder } = side
+  await using scope = newScope(side.scope.signal)
+  const cluster = new NewCluster(scope, { flags, settings: bucket })
+  const target = await startFilled(cluster, { ...size, photos: 0, basePort }, scope.signal)
+  const read = async (): Promise<{ tables: number; file: number }> => {
+    const [tables = 0] = await tableBytes(target, [])
+    return { tables, file: await withBackup(target, folder, async (path) => statSync(path).size) }
   }
   const without = await read()
-  say(`Uploading ${photos} photos ...`)
-  await uploadPhotos(target, serialsWithPhoto(items, photos), signal)
-  const after = await read()
-  const rows = ['tables of a products replica', 'backup'].map((title, place) => {
-    const [own = 0, other = 0] = [after[place], without[place]]
-    return [title, (own / 1e6).toFixed(1), (other / 1e6).toFixed(1), (own / other).toFixed(3)]
-  })
-  const title = `${items} items and ${orders} orders, MB`
-  return table([title, `${photos} photos in the bucket`, 'no photos', 'ratio'], rows)
+  await uploadPhotos(target, serialsWithPhoto(size.items, size.photos), scope.signal)
+  const { tables, file } = await read()
+  return {
+    'tables of a products replica, MB': tables / 1e6,
+    'times the tables without photos': tables / without.tables,
+    'backup, MB': file / 1e6,
+    'times the backup without photos': file / without.file,
+  }
 }
 
 /** Of a products replica and of a customers replica, with indexes. */

@@ -57,7 +57,8 @@ export function stage<Own extends Pausable>(
       chmodSync(folder, 0o755)
       const basePort = plan.basePort + sides.length * portsApart
       const miss = (what: string): void => void plan.problems.push(`Missed: ${what}.`)
-      const side = await open({ ...plan, size: plan[size], basePort, scope, folder, miss })
+      const own = { isLarge: size === 'large', size: plan[size], basePort, scope, folder, miss }
+      const side = await open({ ...plan, ...own })
       if (sizes.length > 1) await side.cluster?.pause()
       sides.push(side)
     }
@@ -81,7 +82,7 @@ async function inTurns<Own extends Pausable>(
   for (let round = 0; round <= repeat; round += 1) {
     for (const [place, side] of sides.entries()) {
       if (rowsOf.get(side)?.length === 0) continue
-      say(`${name}, ${place === 0 ? 'large' : 'small'}: run ${round} ...`)
+      say(`${name}, ${side.isLarge ? 'large' : 'small'}: run ${round} ...`)
       side.cluster?.resume()
       const again: Row[] = []
       for (const row of rowsOf.get(side) ?? (await feature.rows(side))) {
@@ -116,12 +117,15 @@ async function runOf({ title, isOnce, measure }: Row): Promise<Figures> {
 }
 
 function cellsOf([large = [], small = []]: readonly number[][]): string[] {
-  const shown = (runs: readonly number[]): string => {
-    const figure = median(runs)
-    if (runs.length === 0) return ''
-    return figure.toFixed(figure >= 100 || Number.isInteger(figure) ? 0 : figure >= 2 ? 1 : 2)
+  const shown = (runs: readonly number[]): string => (runs.length > 0 ? rounded(median(runs)) : '')
+  if (small.length === 0 && large.length > 1) {
+    const range = [Math.min(...large), Math.max(...large)].map(rounded).join(' to ')
+    return [`${shown(large)} (${range})`, '', '']
   }
   if (large.length === 0 || large.length !== small.length) return [shown(large), shown(small), '']
   const ratio = (median(large) / median(small)).toFixed(2)
   return [shown(large), shown(small), large.length > 1 ? formatRatios(large, small) : ratio]
 }
+
+const rounded = (figure: number): string =>
+  figure.toFixed(figure >= 100 || Number.isInteger(figure) ? 0 : figure >= 2 ? 1 : 2)

@@ -5,7 +5,6 @@
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Command } from 'commander'
 import type { Client } from 'pg'
 import { ledgerFileIn } from '../../../payment-soap/config.ts'
 import { ledgerVersion, recordLine } from '../../../payment-soap/ledger-lines.ts'
@@ -21,7 +20,7 @@ import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import { until } from '../../../platform/until.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import { close, newScope, type Scope } from '../benchmark.ts'
-import { positive, say } from '../command-line.ts'
+import { say } from '../command-line.ts'
 import type { NewCluster, Target } from '../marketplace/cluster.ts'
 import { inDatabaseOf } from '../marketplace/database.ts'
 import { newPhoto, photoType, serialsWithPhoto } from './photo.ts'
@@ -36,13 +35,6 @@ export const address = {
 
 /** `photos`: in the rows. */
 export type Size = rows.Counts & { readonly photos: number }
-
-export function withSizeOptions(command: Command): Command {
-  return command
-    .option('--items <n>', 'generated items', positive, 200_000)
-    .option('--orders <n>', 'shipped orders, each with its purchase', positive, 100_000)
-    .option('--photos <n>', 'photos of 150 kB, each for another item', positive, 5_000)
-}
 
 /** Throws, before anything is started. */
 export function requireFillable({ items, photos }: Size): void {

@@ -32,7 +32,7 @@ export type Measured = {
   readonly contextSwitches: number
 }
 
-type RunOptions = {
+export type RunOptions = {
   readonly warmUpMs: number
   /** Or what to do meanwhile: the time ends when that is done. */
   readonly measuredMs: number | (() => Promise<unknown>)

@@ -2,7 +2,6 @@
  * Measures marketplaces in turns, because the speed of a machine changes by the minute. All of them
  * are started first. While one is measured, the others are paused.
  */
-import { setTimeout as sleep } from 'node:timers/promises'
 import { seed, seedGenerated } from '../../../operations/demo/seed.ts'
 import type { Report, Scope } from '../benchmark.ts'
 import { say } from '../command-line.ts'
@@ -31,11 +30,9 @@ export type Side = {
   readonly name: string
   readonly target: Target
   readonly cluster?: NewCluster
-  /** Called when the measured time of a run begins. `run` resolves when it is over. */
-  readonly watch?: (run: Promise<unknown>) => Promise<void>
 }
 
-/** A cluster uses ports up to 90 above its first, and from 1,080 to 1,200 above. Five fit in between. */
+/** A cluster uses ports up to 110 above its first, and from 1,080 to 1,200 above. Five fit in between. */
 export const portsApart = 200
 const sidesMax = 5
 
@@ -83,21 +80,18 @@ export async function openSides(
 type Load = Omit<MarketplaceFlags, 'mix' | 'clients'> & {
   readonly mix: MixName
   readonly clients: number
-  /** Before each run. Default: a second. */
-  readonly settleMs?: number
 }
 
 export function titleOfLoad(mix: MixName, clients: number): string {
   return `${mix}, ${'seller' in mixes[mix] ? clients : 0}+${clients}`
 }
 
-export async function measureLoad(
+async function measureLoad(
   sides: readonly Side[],
   options: Load,
   signal: AbortSignal,
 ): Promise<Run[]> {
   const { mix, clients, warmUp, seconds, repeat = sides.length > 1 ? 5 : 1 } = options
-  const { settleMs = 1_000 } = options
   const load = titleOfLoad(mix, clients)
   const turns = sides.map((side) => ({ ...side, crowd: new Crowd(side.target) }))
   const runs: Run[] = []
@@ -109,11 +103,9 @@ export async function measureLoad(
     await cluster?.pause()
   }
   for (let round = 1; round <= repeat; round += 1) {
-    for (const { name, cluster, crowd, watch } of turns) {
+    for (const { name, cluster, crowd } of turns) {
       cluster?.resume()
-      const wait = () => sleep(seconds * 1_000, undefined, { signal }).catch(() => undefined)
-      const measuredMs = watch === undefined ? wait : () => watch(wait())
-      const measured = await crowd.run({ warmUpMs: settleMs, measuredMs, signal })
+      const measured = await crowd.run({ warmUpMs: 1_000, measuredMs: seconds * 1_000, signal })
       await cluster?.pause()
       say(`${load}, ${name}, run ${round}: ${measured.summary.callsPerSecond.toFixed(0)} calls/s`)
       runs.push({ load, side: name, ...measured })

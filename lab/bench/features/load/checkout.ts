@@ -9,22 +9,18 @@ import { openRepository } from '../../../../operations/backup/repository/open.ts
 import { readStatus } from '../../../../operations/cluster/status/status.ts'
 import { findNewest } from '../../../../operations/restore/find.ts'
 import { seldom, until } from '../../../../platform/until.ts'
-import { Crowd } from '../../marketplace/crowd.ts'
 import { mixes } from '../../marketplace/mixes.ts'
 import { costOf } from '../../marketplace/together.ts'
 import { totalMs } from '../../processor-time.ts'
-import { type Market, openWhole } from '../market.ts'
+import { gatherCrowd, type Market, openWhole } from '../market.ts'
 import { check, type Figures, measured, type Row, type Side, stopwatch } from '../row.ts'
 
 /** The supervisor sends the changes, if the marketplace keeps backups. */
-export function checkout({ target, loadMs, scope: { signal } }: Market): Row[] {
+export function checkout(market: Market): Row[] {
   const buyWithoutPause = async (): Promise<Figures> => {
-    const crowd = new Crowd(target)
-    await crowd.gather(mixes.buy, 10, signal)
+    const trade = await gatherCrowd(market, 'buy', 10)
     // On a busy machine, a shorter run may see no checkout end.
-    const measuredMs = Math.max(loadMs, 5_000)
-    const run = await crowd.run({ warmUpMs: loadMs, measuredMs, signal })
-    crowd.close()
+    const run = await trade(market.loadMs, Math.max(market.loadMs, 5_000))
     const { perCall, callsPerSecond, errors } = costOf(run, mixes.buy, 0)
     check(callsPerSecond > 0 && run.toTheEnd.errorCount === 0, errors)
     return {
