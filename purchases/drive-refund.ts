@@ -1,6 +1,6 @@
 /**
  * Pays a refund that an order has made due (db-products/refunds/decide.ts). Recovery finds it
- * there, and calls refundOrder(). The steps are:
+ * there, and calls payDueRefund(). The steps are:
  * 1. *Open.* The customers group records the refund with its purchase, as `pending`.
  * 2. *Repay.* The payment service gives the money back, and the record says `repaid`.
  * 3. *Count.* The order and the ledger count it (db-products/refunds/count.ts), and the record says
@@ -22,7 +22,7 @@ import { withRetry } from './retry.ts'
  * Pays what an order owes its buyer. The order lists the refund until it has ended, and so knows
  * which of its debts nobody is paying. False: it is too early, or the refund waits for Stripe.
  */
-export async function refundOrder(
+export async function payDueRefund(
   due: ListedRefund,
   ports: Ports,
   deadline: Deadline,

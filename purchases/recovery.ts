@@ -20,7 +20,7 @@ import type {
   Refund,
   ReportProblem,
 } from './ports.ts'
-import { driveRefund, refundOrder } from './drive-refund.ts'
+import { driveRefund, payDueRefund } from './drive-refund.ts'
 import { isPostponed } from './retry.ts'
 import {
   HOPELESS_WORK_MS,
@@ -176,7 +176,7 @@ function workWith(options: RecoveryOptions) {
   const ofOrder = (due: ListedRefund): Work => ({
     purchaseId: due.purchaseId,
     orderId: due.decision?.orderId,
-    drive: (deadline) => refundOrder(due, options.ports, deadline),
+    drive: (deadline) => payDueRefund(due, options.ports, deadline),
   })
   return { ofPurchase, ofRefund, ofOrder }
 }

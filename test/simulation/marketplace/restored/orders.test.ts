@@ -11,7 +11,7 @@ import { newWrite } from '../../../../operations/cluster/office/calls.ts'
 import { adviceOn } from '../../../../operations/settle/advice.ts'
 import { explainRepayment } from '../../../../operations/settle/lost-refunds.ts'
 import { settlePurchase, termsOf } from '../../../../operations/settle/purchase.ts'
-import { refundOrder } from '../../../../purchases/drive-refund.ts'
+import { payDueRefund } from '../../../../purchases/drive-refund.ts'
 import { MemoryTables } from '../../../../replication/state-machine/memory-tables.fixture.ts'
 import { addressId, deadline, id, type Parts } from './parts.ts'
 import { type Act, act, stocked, tell } from './stories.ts'
@@ -213,7 +213,7 @@ async function recoverWithoutPurchase(parts: Parts): Promise<void> {
   const get = () => Promise.reject(new AppError('PURCHASE_NOT_FOUND'))
   const ports = { ...parts.ports, records: { ...parts.ports.records, get } }
   for (const due of await ports.reservations.listDueRefunds(10, deadline)) {
-    await refundOrder(due, ports, deadline)
+    await payDueRefund(due, ports, deadline)
   }
 }
 

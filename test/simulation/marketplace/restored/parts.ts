@@ -5,7 +5,7 @@
 import { drive } from '../../../../purchases/drive.ts'
 import { reservations as owners } from '../../../../purchases/groups/owners.ts'
 import type { Ports, Verdict } from '../../../../purchases/ports.ts'
-import { driveRefund, refundOrder } from '../../../../purchases/drive-refund.ts'
+import { driveRefund, payDueRefund } from '../../../../purchases/drive-refund.ts'
 import { purchaseRecords } from '../../../../purchases/groups/records.ts'
 import type { PurchaseId } from '../../../../common/ids.ts'
 import { isOpen } from '../../../../common/purchase-states.ts'
@@ -190,7 +190,7 @@ export class Parts {
     const open = await ports.records.listStalled({ idleMs: 0, limit: 10 }, deadline)
     for (const refund of open.refunds) await driveRefund(refund, ports, deadline)
     for (const due of await ports.reservations.listDueRefunds(10, deadline)) {
-      await refundOrder(due, ports, deadline)
+      await payDueRefund(due, ports, deadline)
     }
   }
 }
