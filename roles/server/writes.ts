@@ -1,6 +1,7 @@
 /**
  * What every write of a seller or buyer needs: a valid session, and request ids from the
- * idempotency key. Use beginWrite() for the products group, writeInSession() for the customers.
+ * idempotency key. A write to the products group declares a `step`, which calls beginWrite(). One to
+ * the customers group uses writeInSession().
  */
 import type { Request } from 'express'
 import type { RequestDeadline } from '../../common/deadline.ts'

@@ -13,6 +13,7 @@ import type { SellerServer } from '../server/options.ts'
 
 const define = operationsOf<SellerServer>('Orders')
 
+/** A write to one of the seller's orders. Its `step` checks the session before `run` is called. */
 export const orderChange = {
   step: 'order',
   params: orderParams,

@@ -95,7 +95,10 @@ export function excessPostage(order: SellerOrderRow): number {
   return Math.max(0, postageLeft(order) - (first + further * (units - 1)))
 }
 
-/** Its buyer has withdrawn, and nothing is kept or open. Then the postage goes back, too (J42). */
+/**
+ * Its buyer has withdrawn, and nothing is kept or open. Then the postage goes back, too (rule J42 in
+ * docs/reference/rules.md).
+ */
 export const isAllWithdrawn = (order: SellerOrderRow): boolean =>
   Boolean(order.withdrawals?.length) && unendedOf(order).length === 0
 
