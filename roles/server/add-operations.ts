@@ -1,4 +1,5 @@
 /** Serves the operations of a role, with the checks that their declarations ask for. */
+import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { isApplicant, restrictionOf } from '../../common/office/standing.ts'
 import type { Account__Output } from '../../db-customers/api.ts'
@@ -45,7 +46,8 @@ export function waitsForApproval({ standing, deletion }: Account__Output): boole
 export function addOperations(api: Api, server: RoleServer, files: readonly object[]): void {
   for (const [id, exported] of files.flatMap(operationsIn<RoleServer>)) {
     const declaration = typeof exported === 'function' ? exported(server) : exported
-    const { step, restricted, run } = declaration
+    const { step, restricted, run, command } = declaration
+    assert(!command || declaration === exported, `${id} has a command, so it is not perServer`)
     api.operation({ id, ...documented(declaration) }, async (call) => {
       if (restricted) {
         const { account } = await sessionOf(call, server.sessions)
