@@ -7,7 +7,6 @@ import { wrap } from '../../platform/terminal/fit.ts'
 import { orderColumn } from '../../roles/cli/orders/commands.ts'
 import { figure, moneyColumn, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
 import type * as body from '../api/bodies.ts'
-import type { ManagedAccountBody } from '../api/bodies.ts'
 
 /** For words that must be read to their end, such as a reason. */
 export function wordsColumn<Row>(title: string, value: (row: Row) => string): ShownColumn<Row> {
@@ -135,10 +134,10 @@ export function erasedWhen(role: AccountRole): string {
   return `as soon as no order of theirs is open${balance}`
 }
 
-export const isBeingDeleted = ({ deletion }: ManagedAccountBody): boolean =>
+export const isBeingDeleted = ({ deletion }: body.ManagedAccountBody): boolean =>
   deletion !== null && deletion !== 'done'
 
-export function likenessText({ looksLike }: ManagedAccountBody): string {
+export function likenessText({ looksLike }: body.ManagedAccountBody): string {
   const { marketplace, shop } = looksLike ?? {}
   const ofShop = shop && `${shop.name} (seller ${shop.sellerId})`
   return [marketplace && 'the marketplace', ofShop].filter(Boolean).join(', and ')

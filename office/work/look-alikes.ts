@@ -8,7 +8,6 @@ import { mixedScripts } from '../../common/unicode.ts'
 import type { LookAlikes__Output, NamedShop__Output } from '../../db-customers/api.ts'
 import { page } from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
-import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { printResult, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
 import { timeOf } from '../../roles/server/wire.ts'
 import { lookAlike, type LookAlikeBody, type ManagedAccountBody } from '../api/bodies.ts'
@@ -85,7 +84,7 @@ export async function markApplicants(
   if (!accounts.some(waits)) return [...accounts]
   const marks = new Map<number, ManagedAccountBody['looksLike']>()
   const named = ({ sellerId, name }: NamedShop__Output) => ({ sellerId, name })
-  const pages = pagesOf((cursor) => readLookAlikes(call, { cursor, limit: PAGE_LIMIT_MAX }))
+  const pages = pagesOf((cursor) => readLookAlikes(call, { cursor, limit: field.PAGE_LIMIT_MAX }))
   for await (const { lookAlikes, marketplaceName } of pages) {
     for (const { shop, other, isLikeMarketplace } of lookAlikes) {
       assert(shop !== null, 'a look-alike has a shop')

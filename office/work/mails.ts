@@ -12,9 +12,7 @@ import { figure, printTable, say, type ShownColumn, shownTime } from '../../role
 import type { Customers } from '../../roles/server/groups.ts'
 import { timeOf } from '../../roles/server/wire.ts'
 import * as body from '../api/marketplace-bodies.ts'
-import type { DueMailBody, KeptMailBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
-import type { AccountKey } from '../api/requests.ts'
 import { timeColumn, whoText, wordsColumn } from '../cli/columns.ts'
 import { sayMissing } from '../cli/print.ts'
 import { withAuditLog } from './audit-log.ts'
@@ -56,12 +54,12 @@ export async function readDueMails(
   }
 }
 
-const recipientOf = ({ role, accountId: id }: Mail): AccountKey => ({
+const recipientOf = ({ role, accountId: id }: Mail): requests.AccountKey => ({
   role: role === 'seller' ? 'seller' : 'buyer',
   id,
 })
 
-const dueColumns: readonly ShownColumn<DueMailBody>[] = [
+const dueColumns: readonly ShownColumn<body.DueMailBody>[] = [
   { title: 'kind', value: ({ kind }) => kind },
   { title: 'for', value: ({ account }) => whoText(account) },
   timeColumn('caused at', ({ causedAt }) => causedAt),
@@ -104,7 +102,7 @@ export const listDueMails = define({
   },
 })
 
-function letterBody({ to, subject, text, html, problem }: KeptMail): KeptMailBody['mail'] {
+function letterBody({ to, subject, text, html, problem }: KeptMail): body.KeptMailBody['mail'] {
   return { to, subject, text, html, problem: problem ?? null }
 }
 
@@ -114,7 +112,7 @@ export const bareId = (messageId: string): string => messageId.replace(/^<|>$/g,
 const SHORT_ID_LENGTH = 8
 export const unreadable = 'It cannot be read, because it was sealed with another CLUSTER_SECRET.'
 
-const outboxColumns: readonly ShownColumn<KeptMailBody>[] = [
+const outboxColumns: readonly ShownColumn<body.KeptMailBody>[] = [
   { title: 'id', value: ({ messageId }) => bareId(messageId).slice(0, SHORT_ID_LENGTH) },
   timeColumn('kept at', ({ keptAt }) => keptAt),
   { title: 'to', value: ({ mail, account }) => mail?.to ?? whoText(account) },
@@ -211,6 +209,6 @@ export const resendMail = define({
   },
 })
 
-export function whyKept({ isGivenUp, mail }: KeptMailBody): string {
+export function whyKept({ isGivenUp, mail }: body.KeptMailBody): string {
   return isGivenUp ? `given up: ${mail?.problem ?? ''}` : 'no mail server'
 }

@@ -8,7 +8,6 @@ import { type ShownColumn, shownTime } from '../../roles/cli/output.ts'
 import { given, timeOf } from '../../roles/server/wire.ts'
 import { operator, type OperatorBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
-import type { LoginRequest } from '../api/requests.ts'
 import { printList } from '../cli/print.ts'
 import { type Entry, wasBegun, withAuditLog } from './audit-log.ts'
 import { operationsOf } from './define.ts'
@@ -50,7 +49,7 @@ export const listOperators = define({
   },
 })
 
-async function credentialsOf({ office, operator }: OfficeCall, request: LoginRequest) {
+async function credentialsOf({ office, operator }: OfficeCall, request: requests.LoginRequest) {
   const { username, password } = checked(requests.newOperator, request)
   const passwordHash = await (await office.passwords()).hash(password, operator)
   return { username, usernameKey: usernameKey(username), passwordHash }
@@ -59,7 +58,7 @@ async function credentialsOf({ office, operator }: OfficeCall, request: LoginReq
 /** USERNAME_TAKEN */
 export async function createOperator(
   call: OfficeCall,
-  request: LoginRequest,
+  request: requests.LoginRequest,
 ): Promise<OperatorBody> {
   const credentials = await credentialsOf(call, request)
   const entry = { action: 'add operator', subject: `operator ${credentials.username}` }
@@ -87,7 +86,7 @@ export function repeatsPasswordChange(call: OfficeCall): Promise<boolean> {
  */
 export async function setOperatorPassword(
   call: OfficeCall,
-  request: LoginRequest,
+  request: requests.LoginRequest,
   tokenHash?: Buffer,
 ): Promise<OperatorBody> {
   const { username, ...credentials } = await credentialsOf(call, request)

@@ -2,9 +2,7 @@
 import { z } from 'zod'
 import type { SalesOfPeriod__Output } from '../../db-customers/api.ts'
 import * as field from '../../roles/api/fields.ts'
-import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import * as body from '../api/marketplace-bodies.ts'
-import type { OverviewBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
 import { lastDays } from './days.ts'
 import { operationsOf } from './define.ts'
@@ -59,7 +57,7 @@ export const overview = define({
       parts.read('Look-alike names', (part) => readLookAlikes(part, { cursor: '', limit: 1 })),
     ])
     const { currency } = office.config
-    const salesOf = (some: readonly SalesOfPeriod__Output[]): OverviewBody['total'] => {
+    const salesOf = (some: readonly SalesOfPeriod__Output[]): body.OverviewBody['total'] => {
       const sum = (name: keyof SalesOfPeriod__Output): number =>
         some.reduce((before, day) => before + day[name], 0)
       return {
@@ -89,7 +87,7 @@ export const overview = define({
   },
 })
 
-type Waiting = OverviewBody['waiting']
+type Waiting = body.OverviewBody['waiting']
 type OfPayouts = Pick<Waiting, 'openPayouts' | 'interruptedRuns' | 'payoutsLocked' | 'payable'>
 
 const NEWEST_RUNS = 10
@@ -115,7 +113,7 @@ async function waitingPayouts(call: OfficeCall): Promise<OfPayouts> {
     readSums(call),
     products.listRuns({ context: {}, limit: NEWEST_RUNS }, call.withDeadline()),
     products.listPayouts(
-      { context: {}, state: 'open', limit: PAGE_LIMIT_MAX },
+      { context: {}, state: 'open', limit: field.PAGE_LIMIT_MAX },
       call.withDeadline(),
     ),
   ])

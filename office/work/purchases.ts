@@ -9,7 +9,6 @@ import { purchaseIn, purchaseOf } from '../../purchases/groups/records.ts'
 import type { Purchase } from '../../purchases/ports.ts'
 import { page } from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
-import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
 import { refundLists, timeOf } from '../../roles/server/wire.ts'
 import { type HoldBody, type ManagedPurchaseBody, purchase, purchaseDetail } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
@@ -127,7 +126,7 @@ export const getPurchase = define({
       purchaseBody(call, found),
       parts.read('Its orders', async (part) => {
         // It has at most one order for each of its lines.
-        const request = { context: {}, purchaseId: id, limit: PAGE_LIMIT_MAX }
+        const request = { context: {}, purchaseId: id, limit: field.PAGE_LIMIT_MAX }
         return orderBodies(
           part,
           (await products.listManagedOrders(request, part.withDeadline())).orders,

@@ -13,7 +13,6 @@ import type { WriteContext } from '../../roles/server/groups.ts'
 import { frontPageOf, logoPath } from '../../roles/server/settings.ts'
 import { given } from '../../roles/server/wire.ts'
 import * as body from '../api/marketplace-bodies.ts'
-import type { SettingsBody } from '../api/marketplace-bodies.ts'
 import * as requests from '../api/requests.ts'
 import type { Connection } from '../cli/connection.ts'
 import { type Entry, finishing, withAuditLog } from './audit-log.ts'
@@ -23,7 +22,7 @@ import { tellSetupRule } from './setup-rule.ts'
 
 const define = operationsOf('Settings')
 
-function settingsBody({ office }: OfficeCall, settings: Settings__Output): SettingsBody {
+function settingsBody({ office }: OfficeCall, settings: Settings__Output): body.SettingsBody {
   const { name, colour, logoHash, categories, sellersNeedApproval, pages } = settings
   const configured = Object.entries(office.config.categoryNames).map(([id, name]) => {
     return { id: Number(id), name }
@@ -61,7 +60,7 @@ export async function changeLogged(
   call: OfficeCall,
   entry: Entry,
   write: (context: WriteContext) => Promise<Settings__Output>,
-): Promise<SettingsBody> {
+): Promise<body.SettingsBody> {
   return settingsBody(
     call,
     await withAuditLog(call, entry, ({ context }) => write(context('change'))),
@@ -71,7 +70,7 @@ export async function changeLogged(
 /** The audit log takes a note of 1,000 characters. */
 const LISTED_LENGTH_MAX = 800
 
-function listed(categories: SettingsBody['categories']): string {
+function listed(categories: body.SettingsBody['categories']): string {
   const text = [...categories.map(({ id, name }) => `${id}=${name}`).join(', ')]
   return text.slice(0, LISTED_LENGTH_MAX).join('') + (text.length > LISTED_LENGTH_MAX ? '…' : '')
 }
@@ -207,7 +206,7 @@ type SetFlags = {
   readonly requireSetup?: 'yes' | 'no'
 }
 
-function printSettings(body: SettingsBody, connection: Connection): void {
+function printSettings(body: body.SettingsBody, connection: Connection): void {
   const { name, colour, logo, categories, sellersNeedApproval, sellersNeedSetup, pages } = body
   const text = describeFields({
     name,

@@ -6,7 +6,6 @@ import { printResult, say } from '../../roles/cli/output.ts'
 import { unkeyedContext } from '../../roles/server/groups.ts'
 import { account, type ManagedAccountBody } from '../api/bodies.ts'
 import * as requests from '../api/requests.ts'
-import type { AccountKey } from '../api/requests.ts'
 import { erasedWhen, isBeingDeleted, likenessText } from '../cli/columns.ts'
 import type { Connection } from '../cli/connection.ts'
 import { byUsername, noteFlag, reasonFlag, type TypedAccount } from '../cli/terms.ts'
@@ -122,7 +121,7 @@ export const refuseAccount = define({
 
 async function decide(
   call: OfficeCall,
-  key: AccountKey,
+  key: requests.AccountKey,
   { decision, note }: Decision,
 ): Promise<ManagedAccountBody> {
   const { role, id } = await readAccount(call, key)

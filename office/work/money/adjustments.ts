@@ -10,7 +10,6 @@ import { given } from '../../../roles/server/wire.ts'
 import { percent } from '../../../seller/api/money-fields.ts'
 import { percent as typedPercent } from '../../../seller/cli/money/details.ts'
 import * as body from '../../api/money/bodies.ts'
-import type { ManagedBalanceBody } from '../../api/money/bodies.ts'
 import { adjustment, capitals } from '../../api/money/requests.ts'
 import * as requests from '../../api/requests.ts'
 import type { Connection } from '../../cli/connection.ts'
@@ -41,7 +40,7 @@ export async function changeBalance(
   call: OfficeCall,
   id: number,
   { action, note, write }: Change,
-): Promise<ManagedBalanceBody> {
+): Promise<body.ManagedBalanceBody> {
   const { sellerId } = await getBalance.perform(call, { id })
   const entry = { action, subject: `seller ${sellerId}`, note, account: sellerOf({ sellerId }) }
   await withAuditLog(call, entry, ({ context }) => write({ context: context('change'), sellerId }))
@@ -53,7 +52,7 @@ async function changeCommission(
   call: OfficeCall,
   sellerId: number,
   own: number | undefined,
-): Promise<ManagedBalanceBody> {
+): Promise<body.ManagedBalanceBody> {
   const rate = given({ commissionPpm: own === undefined ? own : parsePercent(String(own)) })
   return await changeBalance(call, sellerId, {
     action: own === undefined ? 'reset commission' : 'set commission',
@@ -63,7 +62,7 @@ async function changeCommission(
   })
 }
 
-export function printRate(balance: ManagedBalanceBody, connection: Connection): void {
+export function printRate(balance: body.ManagedBalanceBody, connection: Connection): void {
   const whose = balance.hasOwnCommission ? 'a rate of their own' : "the marketplace's rate"
   const text = `From now on, ${payeeText(balance)} pays ${balance.commissionPercent} %, ${whose}.`
   printResult(connection, balance, text)

@@ -22,7 +22,6 @@ import { entryColumns, writeCsv } from '../../../seller/cli/money/lists.ts'
 import { bankBody, entryBody, legalBody, waitOf } from '../../../seller/server/money/messages.ts'
 import { statementOf } from '../../../seller/server/money/statement.ts'
 import * as body from '../../api/money/bodies.ts'
-import type { ManagedBalanceBody } from '../../api/money/bodies.ts'
 import { balanceKey, sellerId } from '../../api/money/requests.ts'
 import { leftOutTexts } from '../../api/money/words.ts'
 import * as requests from '../../api/requests.ts'
@@ -44,7 +43,7 @@ import { readBalances, totalsBody } from './sums.ts'
 
 const define = operationsOf('Balances')
 
-export function datedBankBody(bank: BankAccount__Output | null): ManagedBalanceBody['bank'] {
+export function datedBankBody(bank: BankAccount__Output | null): body.ManagedBalanceBody['bank'] {
   const body = bankBody(bank)
   return bank && body && { ...body, setAt: timeOf(bank.setAtMs) }
 }
@@ -53,7 +52,7 @@ function balanceBody(
   call: OfficeCall,
   balance: Balance__Output,
   nameOf: NameOf,
-): ManagedBalanceBody {
+): body.ManagedBalanceBody {
   const { sellerId, hasOwnCommission, obstacle } = balance
   return {
     sellerId,
@@ -70,7 +69,7 @@ function balanceBody(
 
 const afterSeller = z.strictObject({ cursor: sellerId })
 
-const balanceColumns: readonly ShownColumn<ManagedBalanceBody>[] = [
+const balanceColumns: readonly ShownColumn<body.ManagedBalanceBody>[] = [
   figure('id', ({ sellerId }) => sellerId),
   payeeColumn,
   moneyColumn('pending', ({ pending }) => pending),

@@ -6,7 +6,6 @@ import type { Balance__Output, Payout__Output } from '../../../db-products/api.t
 import { invalid } from '../../../platform/http/route.ts'
 import { describeFields, printResult, say, shownTime } from '../../../roles/cli/output.ts'
 import * as body from '../../api/money/bodies.ts'
-import type { BankFileBody, BankWarningBody, FetchBody } from '../../api/money/bodies.ts'
 import { fileRequest, runKey } from '../../api/money/requests.ts'
 import { RECENT_CHANGE_DAYS } from '../../api/money/words.ts'
 import { countText, finishText, sayWarnings, stateOf } from '../../cli/payouts.ts'
@@ -87,7 +86,7 @@ export async function handOutBankFile(
   call: OfficeCall,
   { id: runId, ...request }: z.output<typeof fileRequest> & { readonly id: string },
   check?: (names: readonly string[]) => void,
-): Promise<BankFileBody> {
+): Promise<body.BankFileBody> {
   const { lastFetch, sepa, plain, ...wanted } = request
   if (wanted.file !== undefined && wanted.replaces !== undefined) {
     throw invalid([{ path: 'file', message: 'must be left out if a file is replaced' }])
@@ -131,7 +130,7 @@ export async function handOutBankFile(
     const { replaces } = wanted
     const begun = isAgain ? undefined : { ...(replaces !== undefined && { replaces }) }
     await storeFetch(call, run, { ...fetch, moves, begun })
-    const write = async (): Promise<BankFileBody> => {
+    const write = async (): Promise<body.BankFileBody> => {
       // A cancellation or another fetch may have come just before.
       const open = (await readFiled(call, id, serial)).payouts.filter(
         (one) => isOpen(one) && files.some((name) => name === one.file || name === one.inFile),
@@ -148,7 +147,7 @@ export async function handOutBankFile(
   })
 }
 
-function fetchedBefore(runId: string, fetches: readonly FetchBody[]): AppError {
+function fetchedBefore(runId: string, fetches: readonly body.FetchBody[]): AppError {
   const risk = fetches.every(({ files }) => files?.length === 0)
     ? 'Confirm that you want to fetch it instead.'
     : 'If the bank gets it twice, sellers are paid twice. Confirm that you need it again.'
@@ -162,7 +161,7 @@ function fetchedBefore(runId: string, fetches: readonly FetchBody[]): AppError {
 type Tries = {
   /** The files that an earlier try of this request has stored. */
   readonly own: readonly string[]
-  readonly fetches: readonly FetchBody[]
+  readonly fetches: readonly body.FetchBody[]
   readonly replaces: string | undefined
 }
 
@@ -181,7 +180,7 @@ function beforeFirstTry(
 function doubtAbout(
   { bank, madeAtMs }: Payout__Output,
   { bank: present, obstacle }: Balance__Output,
-): BankWarningBody['why'] | undefined {
+): body.BankWarningBody['why'] | undefined {
   if (obstacle === 'suspended') return obstacle
   if (bank === null || present === null) return undefined
   if (present.number !== bank.number || present.bankCode !== bank.bankCode)
@@ -194,9 +193,9 @@ function doubtAbout(
 async function warningsAbout(
   call: OfficeCall,
   payouts: readonly Payout__Output[],
-): Promise<BankWarningBody[]> {
+): Promise<body.BankWarningBody[]> {
   const balances = new Map<number, Balance__Output>()
-  const found: (Omit<BankWarningBody, 'seller'> & { readonly sellerId: number })[] = []
+  const found: (Omit<body.BankWarningBody, 'seller'> & { readonly sellerId: number })[] = []
   for (const payout of payouts) {
     const { id: payoutId, sellerId } = payout
     if (!balances.has(sellerId)) {

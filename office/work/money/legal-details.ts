@@ -6,7 +6,6 @@ import type { LegalDetailsRequest } from '../../../seller/api/money.ts'
 import { describeLegal, percent as typedPercent } from '../../../seller/cli/money/details.ts'
 import { legalBody, legalMessage } from '../../../seller/server/money/messages.ts'
 import * as body from '../../api/money/bodies.ts'
-import type { HouseDetailsBody } from '../../api/money/bodies.ts'
 import { withAuditLog } from '../audit-log.ts'
 import { operationsOf } from '../define.ts'
 import { getBalance } from './balances.ts'
@@ -85,7 +84,7 @@ export const setLegalDetails = define({
   },
 })
 
-function legalText(details: HouseDetailsBody): string {
+function legalText(details: body.HouseDetailsBody): string {
   const none = `The marketplace's own receipts have no legal name. To enter one: ${SET_LEGAL}`
   return details.legal ? describeLegal(details.legal) : none
 }

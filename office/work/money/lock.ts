@@ -10,7 +10,6 @@ import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult } from '../../../roles/cli/output.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import * as body from '../../api/money/bodies.ts'
-import type { PayoutsEnteredBody } from '../../api/money/bodies.ts'
 import { amount, payoutId, reference } from '../../api/money/requests.ts'
 import type { Connection } from '../../cli/connection.ts'
 import {
@@ -223,9 +222,9 @@ async function enterAll(
   call: OfficeCall,
   payouts: readonly SentPayout[],
   reference: string,
-): Promise<Omit<PayoutsEnteredBody, 'ignoredColumns'>> {
+): Promise<Omit<body.PayoutsEnteredBody, 'ignoredColumns'>> {
   const amounts: number[] = []
-  const problems: PayoutsEnteredBody['problems'] = []
+  const problems: body.PayoutsEnteredBody['problems'] = []
   const enterOne = async (payout: SentPayout): Promise<void> => {
     try {
       if ((await enter(call, payout, reference)).isChanged) amounts.push(payout.amount)

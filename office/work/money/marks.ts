@@ -8,7 +8,6 @@ import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import * as body from '../../api/money/bodies.ts'
-import type { FetchBody, PayoutMarkedBody } from '../../api/money/bodies.ts'
 import { fileName, paying, payoutId, reason, runKey } from '../../api/money/requests.ts'
 import * as requests from '../../api/requests.ts'
 import { namingFlag, printMarked } from '../../cli/payouts.ts'
@@ -55,7 +54,7 @@ async function mark(
   call: OfficeCall,
   payoutId: string,
   { action, state, note, allow }: Mark,
-): Promise<PayoutMarkedBody> {
+): Promise<body.PayoutMarkedBody> {
   const { id, ...key } = keyOfPayout(payoutId)
   const entry = { action, subject: `payout ${id}`, note, account: sellerOf(key) }
   const reply = await withAuditLog(call, entry, async ({ context, serial }) => {
@@ -196,7 +195,7 @@ type RunPayingRequest = z.input<typeof runPaying>
 function sentAmong(
   runId: string,
   payouts: readonly FiledPayout[],
-  fetches: readonly FetchBody[],
+  fetches: readonly body.FetchBody[],
   { files, withoutFile }: RunPayingRequest,
 ): FiledPayout[] {
   const open = payouts.filter(isOpen)

@@ -13,7 +13,6 @@ import { page } from '../../../roles/api/bodies.ts'
 import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { given, timeOf } from '../../../roles/server/wire.ts'
 import * as body from '../../api/money/bodies.ts'
-import type { ManagedPayoutBody, PayoutMarkedBody } from '../../api/money/bodies.ts'
 import { runId } from '../../api/money/requests.ts'
 import * as requests from '../../api/requests.ts'
 import { payoutColumns } from '../../cli/payouts.ts'
@@ -33,7 +32,7 @@ const define = operationsOf('Payouts')
 async function payoutBodies(
   call: OfficeCall,
   payouts: readonly Payout__Output[],
-): Promise<ManagedPayoutBody[]> {
+): Promise<body.ManagedPayoutBody[]> {
   const nameOf = await lookUpNames(call, payouts.map(sellerOf))
   const unfiled = payouts.filter((payout) => isOpen(payout) && payout.file === undefined)
   const asked = [...unfiled, ...payouts.filter(({ file }) => file !== undefined)]
@@ -111,7 +110,7 @@ export function keyOfPayout(id: string): PayoutKey & { readonly id: string } {
 export function markedBody(
   call: OfficeCall,
   { payout, isChanged }: PayoutReply__Output,
-): Promise<PayoutMarkedBody> {
+): Promise<body.PayoutMarkedBody> {
   assert(payout !== null, 'a reply about a payout contains it')
   return finishing(`Payout ${payout.id} is marked as ${payout.state}.`, async () => {
     // The reply lacks the bank account.

@@ -11,7 +11,6 @@ import { printTable, say } from '../../../roles/cli/output.ts'
 import { unkeyedContext } from '../../../roles/server/groups.ts'
 import { timeOf } from '../../../roles/server/wire.ts'
 import * as body from '../../api/money/bodies.ts'
-import type { LeftOutBody, RunBody, RunMadeBody } from '../../api/money/bodies.ts'
 import { newRun, runKey } from '../../api/money/requests.ts'
 import * as requests from '../../api/requests.ts'
 import type { Connection } from '../../cli/connection.ts'
@@ -35,10 +34,10 @@ export async function requireUnlocked(call: OfficeCall): Promise<void> {
   if ((await readSums(call)).isLocked) throw new AppError('PAYOUTS_LOCKED', { message: lockReason })
 }
 
-export function runBody(call: OfficeCall, run: PayoutRun__Output): RunBody {
+export function runBody(call: OfficeCall, run: PayoutRun__Output): body.RunBody {
   const { id, isComplete, isBeforeRestore } = run
   const money = moneyAt(call)
-  const count = (only?: PayoutState): RunBody['total'] => {
+  const count = (only?: PayoutState): body.RunBody['total'] => {
     const some = run.counts.filter(({ state }) => state === (only ?? state))
     return {
       payouts: some.reduce((sum, { payouts }) => sum + payouts, 0),
@@ -192,7 +191,7 @@ async function advance(call: OfficeCall, plan: Plan): Promise<void> {
   })
 }
 
-function outcomeOf(call: OfficeCall, id: string): Promise<RunMadeBody> {
+function outcomeOf(call: OfficeCall, id: string): Promise<body.RunMadeBody> {
   return finishing(`Run ${id} is made.`, async () => {
     const run = runBody(call, await readRun(call, id))
     const parts = new Parts(call)
@@ -204,7 +203,7 @@ function outcomeOf(call: OfficeCall, id: string): Promise<RunMadeBody> {
   })
 }
 
-function whyEmpty(leftOut: readonly LeftOutBody[] | undefined): string {
+function whyEmpty(leftOut: readonly body.LeftOutBody[] | undefined): string {
   if (leftOut === undefined) return 'No seller could be paid.'
   if (leftOut.length > 0) return 'Every seller who has money available was left out.'
   return (

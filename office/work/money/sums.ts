@@ -12,7 +12,6 @@ import { PAGE_LIMIT_MAX } from '../../../roles/api/fields.ts'
 import { describeFields, printResult, say } from '../../../roles/cli/output.ts'
 import { amountsIn } from '../../../seller/server/money/messages.ts'
 import * as body from '../../api/money/bodies.ts'
-import type { LeftOutBody, TotalsBody } from '../../api/money/bodies.ts'
 import { owedToSellers } from '../../api/money/owed.ts'
 import { missingFeesText } from '../../api/money/words.ts'
 import { sayMissing, section } from '../../cli/print.ts'
@@ -30,7 +29,7 @@ export function moneyAt({ office }: OfficeCall): (amount: number) => Money {
   return (amount) => ({ amount, currency: office.config.currency })
 }
 
-export function totalsBody(call: OfficeCall, given: Amounts | null): TotalsBody {
+export function totalsBody(call: OfficeCall, given: Amounts | null): body.TotalsBody {
   const [money, totals] = [moneyAt(call), amountsIn(given)]
   return {
     pending: money(totals.pending),
@@ -135,8 +134,8 @@ async function countMissingFees(call: OfficeCall): Promise<number> {
 }
 
 /** The first sellers who have money available, and whom a run with this minimum does not pay. */
-export async function findLeftOut(call: OfficeCall, minimum: number): Promise<LeftOutBody[]> {
-  const found: Omit<LeftOutBody, 'seller'>[] = []
+export async function findLeftOut(call: OfficeCall, minimum: number): Promise<body.LeftOutBody[]> {
+  const found: Omit<body.LeftOutBody, 'seller'>[] = []
   const pages = pagesFrom(
     0,
     (after) => readBalances(call, after),
@@ -147,7 +146,7 @@ export async function findLeftOut(call: OfficeCall, minimum: number): Promise<Le
       const obstacle = isUnclear ? 'unclear' : own
       const available = totals?.available ?? 0
       if (available <= 0 || (obstacle === '' && available >= minimum)) continue
-      const why = obstacle === '' ? 'below_minimum' : (obstacle as LeftOutBody['why'])
+      const why = obstacle === '' ? 'below_minimum' : (obstacle as body.LeftOutBody['why'])
       found.push({ sellerId, available: moneyAt(call)(available), why })
     }
     if (found.length >= LEFT_OUT_MAX) break

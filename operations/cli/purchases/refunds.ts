@@ -2,7 +2,6 @@
 import { AppError } from '../../../common/errors.ts'
 import { formatMoney } from '../../../common/money.ts'
 import * as requests from '../../../office/api/requests.ts'
-import type { RefundRequest } from '../../../office/api/requests.ts'
 import { withAuditLog } from '../../../office/work/audit-log.ts'
 import { refundLostPayment } from '../../../office/work/money/lost/decide.ts'
 import { readLost } from '../../../office/work/money/lost/records.ts'
@@ -57,7 +56,7 @@ export async function refundPartOfOrder(
 export async function refundPurchase(
   connection: ClusterConnection,
   purchaseId: string,
-  given: RefundRequest,
+  given: requests.RefundRequest,
 ): Promise<void> {
   const isAmbiguous = async (): Promise<boolean> => {
     const orders = given.lines
@@ -145,7 +144,7 @@ async function partnersNote(
  */
 async function refundIfLost(
   connection: ClusterConnection,
-  { purchaseId, wanted }: { readonly purchaseId: string; readonly wanted: RefundRequest },
+  { purchaseId, wanted }: { readonly purchaseId: string; readonly wanted: requests.RefundRequest },
   refusal: unknown,
 ): Promise<undefined> {
   const code = refusal instanceof AppError ? refusal.code : undefined
