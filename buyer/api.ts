@@ -8,11 +8,9 @@ import { type MarketplaceClient, marketplaceMethods } from '../roles/api/marketp
 import type { BuyerBody } from './api/bodies.ts'
 import { cartMethods } from './api/cart.ts'
 import { catalogMethods } from './api/catalog.ts'
+import { feedbackMethods } from './api/feedback.ts'
 import { buyerOrderMethods } from './api/orders.ts'
 import { purchaseMethods } from './api/purchases.ts'
-import { type ReportClient, reportMethods } from './api/reports.ts'
-import { shopMethods } from './api/shops.ts'
-import { voteMethods } from './api/votes.ts'
 
 export type { ReadOptions } from '../roles/api/http-client.ts'
 export type { BuyerBody, CartBody, CartLineBody, PurchaseBody } from './api/bodies.ts'
@@ -24,9 +22,7 @@ export type { ReturnRequest } from './api/orders.ts'
 export type BuyerClient = AccountClient<BuyerBody> &
   MarketplaceClient &
   ReturnType<typeof catalogMethods> &
-  ReturnType<typeof shopMethods> &
-  ReturnType<typeof voteMethods> &
-  ReportClient &
+  ReturnType<typeof feedbackMethods> &
   ReturnType<typeof cartMethods> &
   ReturnType<typeof purchaseMethods> &
   ReturnType<typeof buyerOrderMethods>
@@ -36,9 +32,7 @@ export function createBuyerClient(options: ClientOptions): BuyerClient {
   // Assigned, because spreading would copy the values of `token` and `server`.
   return Object.assign(createAccountClient<BuyerBody>(api), {
     ...marketplaceMethods(api),
-    ...shopMethods(api),
-    ...voteMethods(api),
-    ...reportMethods(api),
+    ...feedbackMethods(api),
     ...cartMethods(api),
     ...purchaseMethods(api),
     ...buyerOrderMethods(api),

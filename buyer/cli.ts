@@ -16,9 +16,7 @@ import { addCatalogCommands } from './cli/catalog.ts'
 import { addDeliveryCommands } from './cli/delivery.ts'
 import { addOrdersCommand } from './cli/orders.ts'
 import { addPurchaseCommands, printPurchases } from './cli/purchases.ts'
-import { addReportCommand } from './cli/reports.ts'
 import { addSearchCommand, printOffers } from './cli/search.ts'
-import { addVoteCommands } from './cli/votes.ts'
 
 /** The prompt shows the number of units in the cart, if it is known within this time. */
 const CART_WITHIN_MS = 500
@@ -65,8 +63,6 @@ function addCommands(program: Command, context: () => CliContext<BuyerClient>): 
   ).addOption(maxStaleOption())
   addCategoriesCommand(program, context)
   addCatalogCommands(program, context)
-  addVoteCommands(program, context)
-  addReportCommand(program, context)
   addAboutCommand(program, context)
   program.commandsGroup('Cart:')
   addCartCommands(program, context)
