@@ -6,7 +6,6 @@ import { type AccountClient, createAccountClient } from '../roles/api/account-cl
 import { type ClientOptions, createApiClient } from '../roles/api/http-client.ts'
 import { type MarketplaceClient, marketplaceMethods } from '../roles/api/marketplace-client.ts'
 import type { SellerBody } from './api/bodies.ts'
-import { changeMethods } from './api/changes.ts'
 import { itemMethods } from './api/items.ts'
 import { moneyMethods } from './api/money.ts'
 import { sellerOrderMethods } from './api/orders.ts'
@@ -16,7 +15,6 @@ import { shopMethods } from './api/shop.ts'
 import { storeMethods } from './api/stores.ts'
 
 export type { CatalogueItem, SaleBody, SellerBody } from './api/bodies.ts'
-export type { ChangesQuery } from './api/changes.ts'
 export type { BatchEdit, ItemEdit, ItemRequest } from './api/item-requests.ts'
 export type { EditOptions, ItemVersion } from './api/items.ts'
 export type {
@@ -30,7 +28,7 @@ export type {
 } from './api/money-bodies.ts'
 export type { BankAccountRequest, LegalDetailsRequest } from './api/money.ts'
 export type { ReturnDecision, ShipmentRequest, ShippingRequest } from './api/orders.ts'
-export type { RefundRequest } from './api/sales.ts'
+export type { ChangesQuery, RefundRequest } from './api/sales.ts'
 export type { ShopChange } from './api/shop.ts'
 
 export type SellerClient = AccountClient<SellerBody> &
@@ -41,8 +39,7 @@ export type SellerClient = AccountClient<SellerBody> &
   ReturnType<typeof shipmentMethods> &
   ReturnType<typeof moneyMethods> &
   ReturnType<typeof shopMethods> &
-  ReturnType<typeof storeMethods> &
-  ReturnType<typeof changeMethods>
+  ReturnType<typeof storeMethods>
 
 export function createSellerClient(options: ClientOptions): SellerClient {
   const api = createApiClient(options)
@@ -56,6 +53,5 @@ export function createSellerClient(options: ClientOptions): SellerClient {
     ...moneyMethods(api),
     ...shopMethods(api),
     ...storeMethods(api),
-    ...changeMethods(api),
   })
 }
