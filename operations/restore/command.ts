@@ -138,7 +138,7 @@ function commandOf({ until: _, ...flags }: KeyFlags): string {
 /** Throws ConfigError. */
 function configuredRepository(): BackupRepository | undefined {
   const read = new ConfigReader(processEnvironment())
-  const { repository } = repositoryConfig(read)
+  const repository = repositoryConfig(read)
   if (read.problems().length > 0) throw new ConfigError(read.problems())
   return repository && openRepositoryToRestore(repository)
 }

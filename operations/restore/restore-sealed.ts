@@ -122,7 +122,7 @@ async function finish(job: Job, outcome: Outcome, options: SealedOptions): Promi
   const undonePath = rewound && saveUndone(directory, rewound, { ...config, momentMs })
   const settings = { ...plan.added, ...settingsAtStart() }
   // The shell of this command may name a copy of the repository.
-  const next = config.backups && repositoryConfig(new ConfigReader(settings)).repository
+  const next = config.backups && repositoryConfig(new ConfigReader(settings))
   if (!options.rehearse) {
     addToFile(settingsPath, plan.added, `Restored from the backup of ${takenAt}.`)
     keepSecret(directory)

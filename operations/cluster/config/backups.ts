@@ -34,7 +34,7 @@ export function backupsConfig(read: ConfigReader): {
   /** Also on a machine without a repository, whose `status` says whether changes are late. */
   readonly backupChangesMs: number
 } {
-  const { repository } = repositoryConfig(read)
+  const repository = repositoryConfig(read)
   const intervalMs = Math.round(read.fraction('BACKUP_INTERVAL_MINUTES', 60, [0.1, 1_440]) * 60_000)
   const changesMs = read.integer('BACKUP_CHANGES_SECONDS', 10, [2, 3_600]) * 1_000
   const keepDays = read.integer('BACKUP_KEEP_DAYS', 28, [1, keepDaysMax])
@@ -55,18 +55,14 @@ export function backupsConfig(read: ConfigReader): {
 }
 
 /** Where the backups are. A restore needs no more than this, and the operator's key file. */
-export function repositoryConfig(read: ConfigReader): {
-  readonly repository: RepositoryConfig | undefined
-} {
+export function repositoryConfig(read: ConfigReader): RepositoryConfig | undefined {
   const bucket = bucketConfig(read)
   const folder = read.optional('BACKUP_DIR')
   if (bucket === undefined) {
-    return {
-      repository: folder === undefined ? undefined : { kind: 'folder', path: resolve(folder) },
-    }
+    return folder === undefined ? undefined : { kind: 'folder', path: resolve(folder) }
   }
   if (folder !== undefined) read.refuse('BACKUP_DIR', 'nothing, because BACKUP_S3_URL is set')
-  return { repository: { kind: 'bucket', bucket } }
+  return { kind: 'bucket', bucket }
 }
 
 function bucketConfig(read: ConfigReader): BucketConfig | undefined {
