@@ -5,6 +5,7 @@
 import type Stripe from 'stripe'
 import { z } from 'zod'
 import { parseItemId } from '../../common/ids.ts'
+import { jsonIn } from '../../common/json.ts'
 import type { Goods, SoldLine } from '../../common/lost-payments.ts'
 import { senderPattern } from '../../common/orders/shipping.ts'
 import { keys, type Marked } from './metadata.ts'
@@ -42,7 +43,7 @@ const written = z.tuple([
 /** Undefined for a checkout of 0.5.0 or earlier, and if somebody has changed its metadata. */
 export function goodsIn({ metadata }: Marked): NamedGoods | undefined {
   const pieces = Array.from({ length: PIECES_MAX }, (_, place) => metadata?.[keys.goods(place)])
-  const { data } = written.safeParse(parsed(pieces.join('')))
+  const { data } = written.safeParse(jsonIn(pieces.join('')))
   if (data === undefined) return undefined
   const [sold, shipped] = data
   return {
@@ -50,13 +51,5 @@ export function goodsIn({ metadata }: Marked): NamedGoods | undefined {
       return { itemId, sender, quantity, price, name }
     }),
     postage: shipped.map(([sender, amount]) => ({ sender, amount })),
-  }
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
   }
 }

@@ -17,12 +17,6 @@ import { acceptedAgeSeconds } from './cache-control.ts'
 import type { Basis } from './entry.ts'
 import { hasToken, Replies } from './replies.ts'
 
-/**
- * The body of each operation must depend on nothing but the URL, and on reads with the given deadline.
- * If that has `older`, the session is checked already, and the reply's headers are dropped.
- */
-export type CatalogueApi = Api
-
 /** A reply may have this, too. The cache then renews its answer without loading it again. */
 export type Renewable = { readonly basis?: Basis | undefined }
 
@@ -36,10 +30,14 @@ export function catalogueCache(options: Pick<BuyerOptions, 'groups' | 'metrics'>
   return cache
 }
 
+/**
+ * The body of each operation must depend on nothing but the URL, and on reads with the given deadline.
+ * If that has `older`, the session is checked already, and the reply's headers are dropped.
+ */
 export function catalogueApi(
   api: Api,
   options: Pick<BuyerOptions, 'groups' | 'sessions' | 'metrics' | 'cache'>,
-): CatalogueApi {
+): Api {
   const { sessions, cache = catalogueCache(options) } = options
   const replies = new Replies()
   // Only a valid request has put its URL into the cache, so a hit needs no further checks.

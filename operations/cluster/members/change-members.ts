@@ -58,7 +58,7 @@ export async function addMember(
     return exitCodes.conflict
   }
   const start = await ensureRunning(changing, group, member)
-  if (start.kind === 'failed') return failed(start.reason)
+  if (start.kind === 'failed') return fail(start.reason)
   if (isUnderWay) return (await resume(group, action, waiting)).exitCode
   const hint =
     `Member ${id} at ${formatHostPort(member)} does not ask for admission. See its log. It needs ` +
@@ -113,7 +113,7 @@ export async function replaceMember(
   const isUnderWay = isJoining(view, id, wanted)
   if (isThere && !isUnderWay && isHealthy(view, id)) {
     if (haltOf(view, id) !== undefined) {
-      return failed(`Member ${id} has halted, but its disk is not lost. ${wayOut}`)
+      return fail(`Member ${id} has halted, but its disk is not lost. ${wayOut}`)
     }
     say(`Member ${id} is healthy: it runs and has its data. There is nothing to replace.`)
     if (address !== undefined) return await stopMovedMember(changing, { id, ...address })
@@ -123,10 +123,10 @@ export async function replaceMember(
   const hint = emptyDiskHint(changing, id, wanted ?? seatOf(view, id).address)
   if (isSequencer(view) && address === undefined && !isUnderWay) {
     // The group would take its vote, and wait for it.
-    if (view.members.some((one) => one.id === id && one.problem !== '')) return failed(hint)
+    if (view.members.some((one) => one.id === id && one.problem !== '')) return fail(hint)
   }
   if (!isSequencer(view) && isHealthy(view, id) && (await keepsItsDisk(changing, id, address))) {
-    return failed(
+    return fail(
       `Member ${id} has its data, but needs an empty disk at its new address. Add a member there ` +
         `and remove this one, or first run: ./agora wipe ${processName(changing, id)}`,
     )
@@ -151,7 +151,7 @@ async function startThenSeat(
 ): Promise<ExitCode> {
   const { group, waiting } = changing
   const run = address && (await prepareStart(changing, group, { id, ...address }))
-  if (typeof run === 'string') return failed(run)
+  if (typeof run === 'string') return fail(run)
   // A leader cannot give its own seat away.
   if (run !== undefined && seatOf(await group.look(), id).role === 'leader') {
     const transfer = { kind: 'transfer', to: undefined } as const
@@ -159,7 +159,7 @@ async function startThenSeat(
     if (handover.kind !== 'done') return handover.exitCode
   }
   const start = await run?.()
-  if (start?.kind === 'failed') return failed(start.reason)
+  if (start?.kind === 'failed') return fail(start.reason)
   const joining = { hint, timeoutMs: joinTimeoutMs(start) }
   const outcome = await change(group, { kind: 'replace', id, address }, { ...waiting, joining })
   if (outcome.kind === 'refused' && start?.kind === 'started') {
@@ -177,7 +177,7 @@ async function seatThenStart(
   const { group, waiting } = changing
   const action = { kind: 'replace', id, address } as const
   const start = address && (await prepareStart(changing, group, { id, ...address }))
-  if (typeof start === 'string') return failed(start)
+  if (typeof start === 'string') return fail(start)
   const onAgreed = async (): Promise<boolean> => {
     const result = await start?.()
     if (result?.kind === 'failed') say(result.reason)
@@ -212,10 +212,6 @@ export async function transferLeadership(
 /** A new process first creates a PostgreSQL cluster. On a busy machine that takes many seconds. */
 function joinTimeoutMs(start: StartResult | undefined): number {
   return start?.kind === 'started' ? 60_000 : 10_000
-}
-
-function failed(reason: string): ExitCode {
-  return fail(reason)
 }
 
 function noSuchMember({ replicas }: LocalGroup, id: MemberId): ExitCode {
