@@ -96,6 +96,9 @@ export function DecideReturn({ order, orderReturn }: ReturnProps) {
     return isOpen ? (
       <small>Only {order.soldBy} can answer it. You can refund its items.</small>
     ) : null
+  const verdict = (state: 'refunded' | 'declined') => (closing: Closing) => (
+    <VerdictDialog order={order} orderReturn={orderReturn} state={state} {...closing} />
+  )
   return (
     <div class="row entry-actions">
       <Opener
@@ -103,14 +106,10 @@ export function DecideReturn({ order, orderReturn }: ReturnProps) {
         look={isOpen ? 'primary' : 'plain'}
         isOffered={isOpen || orderReturn.refundable.amount > 0 || isPartlyRefunded(orderReturn)}
       >
-        {(closing) => (
-          <VerdictDialog order={order} orderReturn={orderReturn} state="refunded" {...closing} />
-        )}
+        {verdict('refunded')}
       </Opener>
       <Opener text={isRest ? 'Decline the rest' : 'Decline the return'} isOffered={isOpen}>
-        {(closing) => (
-          <VerdictDialog order={order} orderReturn={orderReturn} state="declined" {...closing} />
-        )}
+        {verdict('declined')}
       </Opener>
     </div>
   )

@@ -182,11 +182,9 @@ function ofReturn(orderReturn: OrderReturn, order: OrderBody): Whereabouts {
 }
 
 function titleOf(orderReturn: OrderReturn, { owed, bounced }: OrderBody): string {
-  const [name, stage, isPart] = [
-    nameOfReturn(orderReturn),
-    stageOf(orderReturn),
-    isPartlyRefunded(orderReturn),
-  ]
+  const name = nameOfReturn(orderReturn)
+  const stage = stageOf(orderReturn)
+  const isPart = isPartlyRefunded(orderReturn)
   // The order does not say which of its refunds the buyer has yet to get.
   if (stage === 'refunded' && (owed || bounced)) return `${isPart ? 'partial ' : ''}refund approved`
   if (isPart) return `${name} partly refunded`
