@@ -2,30 +2,32 @@
  * The audit at the end of a torture run. `./agora audit` checks that the marketplace agrees with
  * itself. The other checks compare it with what its clients have done and were told.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient, PurchaseBody } from '../../../buyer/api.ts'
 import { unitsIn } from '../../../common/money.ts'
-import { differences } from '../cluster/databases.ts'
+import type { AuditReport } from '../../../operations/audit/audit.ts'
+import { addsUpAtRest } from '../../../operations/audit/equation.ts'
+import { differences, withDatabase } from '../cluster/databases.ts'
 import { allPages } from '../../../common/pages.ts'
-import type { Side } from '../clients/consortium.ts'
+import type { Consortium, Side } from '../clients/consortium.ts'
 import type { Everybody } from '../clients/everybody.ts'
 import type { RecordedCall } from '../clients/history.ts'
 import type { Login } from '../../../operations/demo/people.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { SellerClient } from '../../../seller/api.ts'
 import { closeTheDay } from '../clients/tills.ts'
-import { readRows, type TortureCluster, teamsOf } from '../cluster/cluster.ts'
+import { readRows, teamsOf, type TortureCluster } from '../cluster/cluster.ts'
 import {
   amountOf,
   answersAgree,
+  expectEqual,
   fairPrices,
+  finishedInTime,
   freshSearches,
   isCompleted,
-  finishedInTime,
 } from './agreement.ts'
 import { cashIsInTheBooks } from './bakery.ts'
-import { auditBooks } from './books.ts'
 import { type Check, counted, explained } from './check.ts'
-import { auditConsortium } from './consortium.ts'
 import { answersStay, fairPostage, moneyAddsUp, oneWinsEachRace } from './orders.ts'
 import { keptOf, nobodyIsPaidTwice, readLedgers, sellersHaveEarned } from './payouts.ts'
 import { type ReadReplicas, untilFinished } from './finished.ts'
@@ -34,6 +36,14 @@ import { auditStores } from './stores.ts'
 
 /** A waiting order is looked at once a minute. */
 const ordersWithinMs = 90_000
+
+/** The owner learns an outcome in the background. After a fault, that may take a while. */
+const toldWithinMs = 120_000
+
+const dueSql = 'SELECT purchase_id FROM state.trades WHERE is_due'
+
+/** On a busy machine, a member may be between two views. It is back sooner than this. */
+const answersWithinMs = 120_000
 
 export type AuditOptions = {
   /** The end of the last fault, in group time. All purchases must be settled soon after it. */
@@ -185,4 +195,67 @@ async function replicasDiffer(cluster: TortureCluster): Promise<string[] | undef
   if (cluster.shared !== undefined) return undefined
   const groups = ['customers', ...teamsOf(cluster, 'products')]
   return (await Promise.all(groups.map((group) => differences(cluster, group)))).flat()
+}
+
+/**
+ * Checks U1 and U5 for two marketplaces that sell each other's goods. Waits until each has heard
+ * everything from the other.
+ */
+async function auditConsortium(consortium: Consortium, cluster: TortureCluster): Promise<string[]> {
+  for (const giveUpAtMs = performance.now() + toldWithinMs; ; await sleep(2_000)) {
+    const wrong = await compare(consortium, cluster)
+    if (wrong.length === 0 || performance.now() > giveUpAtMs) return wrong
+  }
+}
+
+async function compare({ sides }: Consortium, cluster: TortureCluster): Promise<string[]> {
+  const wrong: string[] = []
+  const [ours, theirs] = sides
+  const readOurs = (sql: string) => readRows(cluster, 'products', sql)
+  const readTheirs = async (sql: string) =>
+    (await withDatabase(theirs.report.dataDir, 'products-0', (client) => client.query(sql))).rows
+  for (const [owner, other, read] of [
+    [ours, theirs, readOurs],
+    [theirs, ours, readTheirs],
+  ] as const) {
+    for (const row of await read(dueSql)) wrong.push(`the trade of ${row.purchase_id} is still due`)
+    wrong.push(...putUpIsCounted([{ id: owner.itemId, putUp: owner.putUp }], await read(putUpSql)))
+    const { name, quantity } = await owner.buyer.getItem(owner.itemId)
+    const copy = await other.buyer.getItem(other.copyId)
+    expectEqual(wrong, `units of ${name} that the other marketplace shows`, copy.quantity, quantity)
+  }
+  return wrong
+}
+
+type AuditedBooks = {
+  /** Of our marketplace. */
+  readonly covered: AuditReport['covered']
+  readonly money?: AuditReport['money']
+  /** All processes run, so whatever keeps being skipped counts as wrong, too. */
+  readonly wrong: readonly string[]
+}
+
+/** Runs `./agora audit` in both marketplaces, as their operators would. */
+async function auditBooks({ operator, neighbour }: TortureCluster): Promise<AuditedBooks> {
+  const theirs = await wholeAudit(async () => {
+    const { stdout, stderr } = await neighbour.agoraMeanwhile(['audit', '--json'])
+    return stdout + stderr
+  })
+  const ours = await wholeAudit(async () => (await operator.agora('audit --json')).said)
+  const atNeighbour = theirs.wrong.map((sentence) => `At the neighbour: ${sentence}`)
+  return { ...ours, wrong: [...ours.wrong, ...atNeighbour] }
+}
+
+/** `run` resolves with what the command has printed. */
+async function wholeAudit(run: () => Promise<string>): Promise<AuditedBooks> {
+  for (const giveUpAtMs = performance.now() + answersWithinMs; ; await sleep(2_000)) {
+    const said = await run()
+    const json = said.split('\n').find((line) => line.startsWith('{'))
+    if (json === undefined) return { covered: {}, wrong: [`./agora audit has failed: ${said}`] }
+    const { differences, skipped, covered, money }: AuditReport = JSON.parse(json)
+    const unequal = addsUpAtRest(money) ? [] : `The money does not add up: ${JSON.stringify(money)}`
+    const mayPass = skipped.concat(unequal)
+    if (differences.length === 0 && mayPass.length > 0 && performance.now() < giveUpAtMs) continue
+    return { covered, money, wrong: [...differences.map(({ sentence }) => sentence), ...mayPass] }
+  }
 }

@@ -1,9 +1,15 @@
 /** All kinds of faults in a torture run. */
-import type { Random } from '../../../common/random.ts'
-import type { FaultKind, InjectedFault, Machines, TortureCluster } from '../cluster/cluster.ts'
-import { changeSpeed, setAllClocks, setOneClock } from './clocks.ts'
+import { pick, type Random } from '../../../common/random.ts'
+import { type DatabaseGroup, serviceOf } from '../../../operations/cluster/plan.ts'
+import {
+  type FaultKind,
+  type InjectedFault,
+  type Machines,
+  namesAt,
+  teamsOf,
+  type TortureCluster,
+} from '../cluster/cluster.ts'
 import { blackOut, cutOff, cutPower, fillDisk, loseDisk } from './machines.ts'
-import { exchangeMember, moveMember } from './members.ts'
 import { cutOneWay, delay, lose, loseAnswers, partition } from './network.ts'
 import { restartInTurn, wipe } from './operator.ts'
 import {
@@ -19,6 +25,9 @@ import {
 /** Replicas submit their clocks every five seconds. */
 const clockNoticedMs = 6_000
 
+/** On one machine, a higher id would have a port of the next group. */
+const idsMax = 20
+
 /** One at a time, and not while a disk is lost: a group of three cannot do without two. */
 const family = 'members'
 const changes: readonly FaultKind[] = [
@@ -27,6 +36,17 @@ const changes: readonly FaultKind[] = [
   { name: 'customers moved', family, inject: moveMember('customers') },
   { name: 'products moved', family, inject: moveMember('products') },
 ]
+
+const hourMs = 3_600_000
+
+const anHour = (random: Random) =>
+  pick(
+    [
+      { aheadMs: hourMs, text: 'an hour ahead' },
+      { aheadMs: -hourMs, text: 'an hour behind' },
+    ],
+    random,
+  )
 
 const anywhere: readonly FaultKind[] = [
   { name: 'kill', inject: kill },
@@ -111,4 +131,69 @@ function allAtOnce(kinds: readonly FaultKind[]): FaultKind {
       }
     },
   }
+}
+
+// Faults of clocks. Each ends with a step back to the right time.
+
+function setAllClocks({ hosts }: TortureCluster, random: Random): InjectedFault {
+  const { aheadMs, text } = anHour(random)
+  for (const { clock } of hosts) clock.set({ aheadMs })
+  const end = (): void => {
+    for (const { clock } of hosts) clock.set({})
+  }
+  return { what: `all clocks ${text}`, disturbs: [], end }
+}
+
+function setOneClock(cluster: TortureCluster, { all }: Machines, random: Random): InjectedFault {
+  const { address, clock } = pick(all, random)
+  const { aheadMs, text } = anHour(random)
+  clock.set({ aheadMs })
+  const what = `the clock of ${namesAt(cluster, address).join(', ')} ${text}`
+  return { what, disturbs: [], end: () => clock.set({}) }
+}
+
+function changeSpeed(cluster: TortureCluster, { all }: Machines, random: Random): InjectedFault {
+  const { address, clock } = pick(all, random)
+  const speed = pick([0.2, 0.5, 0.9, 1.1, 1.5, 2], random)
+  clock.set({ speed })
+  const what = `the clock of ${namesAt(cluster, address).join(', ')} at ${speed} times the speed`
+  const [isClockFast, isClockSlow] = [speed > 1, speed < 1]
+  return { what, disturbs: [], isClockFast, isClockSlow, end: () => clock.set({}) }
+}
+
+// An operator changes the members of a group, while other faults go on.
+
+/** The group has one member more while the fault lasts. Then one of the others is removed. */
+function exchangeMember(group: DatabaseGroup): FaultKind['inject'] {
+  return (cluster, random) => {
+    const { team, names } = someTeam(cluster, group, random)
+    const highest = Math.max(...names.map((name) => Number(name.split('-')[1])))
+    const [added = ''] = Array.from({ length: idsMax }, (_, n) => (highest + 1 + n) % idsMax)
+      .map((id) => `${team}-${id}`)
+      .filter((name) => !names.includes(name))
+    const removed = pick(names, random)
+    const adding = cluster.members.add(added)
+    adding.catch(() => undefined)
+    const end = (): Promise<void> => adding.then(() => cluster.members.remove(removed))
+    return { what: `${added} added, and ${removed} removed`, disturbs: [added], end }
+  }
+}
+
+function moveMember(group: DatabaseGroup): FaultKind['inject'] {
+  return (cluster, random) => {
+    const name = pick(someTeam(cluster, group, random).names, random)
+    const moving = cluster.members.move(name)
+    moving.catch(() => undefined)
+    return { what: `${name} replaced at another address`, disturbs: [name], end: () => moving }
+  }
+}
+
+function someTeam(
+  cluster: TortureCluster,
+  group: DatabaseGroup,
+  random: Random,
+): { readonly team: string; readonly names: readonly string[] } {
+  const team = pick(teamsOf(cluster, group), random)
+  const members = cluster.processes().filter((one) => serviceOf(one) === team)
+  return { team, names: members.map(({ name }) => name) }
 }

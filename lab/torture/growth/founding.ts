@@ -1,11 +1,14 @@
 /** The first day: `./agora up` on one machine, with its replicas and the mock on loopback. */
+import { once } from 'node:events'
 import { existsSync } from 'node:fs'
+import { type AddressInfo, connect, createServer } from 'node:net'
 import { join } from 'node:path'
+import { pipeline } from 'node:stream'
+import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
 import type { ReadyReport } from '../../../operations/cluster/start/up.ts'
 import { waitFor } from '../../../platform/postgres/processes.ts'
 import type { Deployment } from '../cluster/deployment.ts'
 import { finished, type Machine } from '../cluster/machine.ts'
-import { startBalancer } from './balancer.ts'
 
 /** Only for processes that hang: even a slow machine needs far less. */
 const readyWithinMs = 600_000
@@ -53,4 +56,21 @@ export async function behindBalancers(
   const urls = async (kind: string) => (await two(kind)).map((address) => `http://${address}`)
   const [sellers, buyers] = [await urls('seller'), await urls('buyer')]
   return { ...report, sellers, buyers, orderPortals: await two('order-portal') }
+}
+
+/**
+ * Gives clients addresses that stay while the servers move, as a TCP load balancer does. Resolves
+ * with its `host:port`. `target` is asked for each connection.
+ */
+async function startBalancer(host: string, target: () => HostPort | undefined): Promise<string> {
+  const server = createServer({ noDelay: true }, (client) => {
+    const to = target()
+    if (to === undefined) return void client.destroy()
+    const upstream = connect({ host: to.host, port: to.port, noDelay: true })
+    pipeline(client, upstream, client, () => {
+      for (const socket of [client, upstream]) socket.destroy()
+    })
+  })
+  await once(server.listen(0, host).unref(), 'listening')
+  return formatHostPort({ host, port: (server.address() as AddressInfo).port })
 }

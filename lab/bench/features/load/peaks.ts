@@ -1,4 +1,7 @@
 /** Busy days: a rush for one item, and thousands of sales at a till. */
+import { existsSync, writeFileSync } from 'node:fs'
+import { constants, setPriority } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { killProcess } from '../../../../operations/cluster/control/control.ts'
 import { generousLimits } from '../../../../operations/cluster/generous-limits.ts'
 import { signUp } from '../../../../operations/demo/people.ts'
@@ -6,10 +9,14 @@ import { closing } from '../../../../platform/closing.ts'
 import { runSpike } from '../../marketplace/spike.ts'
 import { Street } from '../../marketplace/street.ts'
 import { measureSpread, measureTill } from '../../marketplace/tills.ts'
+import { type Counted, pidsOf } from '../../processor-time.ts'
 import { median, sum } from '../../report.ts'
 import { type Market, newBuyer, newSeller, openWhole } from '../market.ts'
 import { check, type Figures, measured, type Row, type Side, stopwatch } from '../row.ts'
-import { lowerPriority } from './priority.ts'
+
+const nice = constants.priority.PRIORITY_BELOW_NORMAL
+/** Linux lets an ordinary user change one autogroup in 100 ms. */
+const AUTOGROUP_PAUSE_MS = 110
 
 /** It has the usual limits, although all buyers have one address. */
 export function openForSpike(side: Side): Promise<Market> {
@@ -82,4 +89,27 @@ export async function stores(market: Market): Promise<Row[]> {
       return { 'all are handed over, s': tookMs / 1_000, 'most for one store': Math.max(...shares) }
     }),
   ]
+}
+
+/**
+ * One process plays thousands of buyers, who would each have a machine. With an equal share of the
+ * cores it would send late, and take its own delays for those of the servers. Gives all these
+ * processes the same low priority, so that the benchmark runs first.
+ */
+async function lowerPriority(processes: readonly Counted[]): Promise<void> {
+  for (const pid of pidsOf(processes)) unlessEnded(() => setPriority(pid, nice))
+  // With autogroups, a priority counts only within a session, and each process has its own.
+  for (const path of processes.map(({ pid }) => `/proc/${pid}/autogroup`).filter(existsSync)) {
+    unlessEnded(() => writeFileSync(path, String(nice)))
+    await sleep(AUTOGROUP_PAUSE_MS)
+  }
+}
+
+/** PostgreSQL's workers come and go. */
+function unlessEnded(change: () => void): void {
+  try {
+    change()
+  } catch (error) {
+    if (!/ESRCH|ENOENT/.test(String(error))) throw error
+  }
 }
