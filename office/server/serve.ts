@@ -4,21 +4,27 @@
  */
 import { isIPv6 } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Express } from 'express'
-import { messageOf } from '../../common/errors.ts'
-import { formatHostPort, isLoopback } from '../../common/host-port.ts'
+import type { Express, Request } from 'express'
+import { unlessOutage } from '../../common/deadline.ts'
+import { AppError, messageOf } from '../../common/errors.ts'
+import { formatHostPort, type HostPort, isLoopback } from '../../common/host-port.ts'
 import { settingLimits } from '../../common/office/settings.ts'
 import { readCredentials } from '../../platform/config.ts'
 import { createApi } from '../../platform/http/api.ts'
 import { createHttpApp, type HttpAppOptions } from '../../platform/http/app.ts'
 import { hostReached } from '../../platform/http/listen-address.ts'
 import { type ListenAddress, listenHttp } from '../../platform/http/listen.ts'
+import { type Page, servePages } from '../../platform/http/pages/pages.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { askPaymentMode } from '../../roles/server/payment-mode.ts'
 import { groupsReadiness } from '../../roles/server/readiness.ts'
-import { createSettings } from '../../roles/server/settings.ts'
+import { createSettings, type Settings } from '../../roles/server/settings.ts'
+import { serveLogo } from '../../roles/server/site/logo.ts'
+import { type FindViewer, servePictures } from '../../roles/server/site/pictures.ts'
+import { originAt, originLists, othersThan } from '../../roles/server/site/site.ts'
+import type { OfficeSettings } from '../api/marketplace-bodies.ts'
 import { BANK_FILE_MAX_BYTES } from '../api/money/words.ts'
 import type { OfficeConfig } from '../config.ts'
 import { changeFrontPage, setLogo } from '../work/front-page.ts'
@@ -27,13 +33,14 @@ import { enterBankFile } from '../work/money/lock.ts'
 import { commandLineCall, type Office, type OfficeCall, openOffice } from '../work/office.ts'
 import { syncSetupRule } from '../work/setup-rule.ts'
 import { syncStandings } from '../work/standing.ts'
-import { gate } from './gate.ts'
+import { checkSession, gate } from './gate.ts'
 import { addLogin } from './operators.ts'
 import { createPasswordCheck } from './password-check.ts'
-import { watchRealMoney } from './real-money.ts'
+import { type HasRealMoney, watchRealMoney } from './real-money.ts'
 import { addRoutes } from './routes.ts'
-import { officeOrigins, serveSite } from './site.ts'
 import type { OwnPlace } from './visit.ts'
+
+const READ_TIMEOUT_MS = 2_000
 
 type OfficeOptions = OwnPlace & {
   readonly config: OfficeConfig
@@ -177,4 +184,69 @@ async function keepSyncing(
       pauseMs = RARELY_MS
     }
   }
+}
+
+/** A page of one office may call any other. */
+function officeOrigins(config: OfficeConfig): string[][] {
+  return originLists(config, config.officeServers)
+}
+
+type Known = { readonly settings: Settings; readonly hasRealMoney: HasRealMoney }
+
+/** Serves what the office has for browsers: its page, and the pictures that the shop shows, too. */
+function serveSite(app: Express, office: Office, known: Known): void {
+  const { config } = office
+  const { currency, currencyDecimals } = config
+  const findViewer: FindViewer = async (request) => {
+    await checkSession(office, request)
+    return 'operator'
+  }
+  // Functions, so that the clients are made only when somebody asks.
+  servePictures(app, { getPicture: (...call) => office.products.getPicture(...call) }, findViewer)
+  serveLogo(app, { getLogo: (...call) => office.customers.getLogo(...call) }, findViewer)
+  servePages(app, 'office', async (request): Promise<Page> => {
+    const [{ categoryNames, front: _, ...brand }, hasOperators, hasRealMoney] = await Promise.all([
+      known.settings.current(READ_TIMEOUT_MS),
+      mayHaveOperators(office),
+      known.hasRealMoney(),
+    ])
+    const otherServers = othersThan(request.get('Host') ?? '', officeOrigins(config))
+    const settings: OfficeSettings = {
+      currency,
+      currencyDecimals,
+      categoryNames,
+      brand,
+      otherServers,
+      hasOperators,
+      shopUrl: config.siteUrls.buyer[0] ?? siteAt(config, config.buyerServers, request),
+      deskUrl: config.siteUrls.seller[0] ?? siteAt(config, config.sellerServers, request),
+      paymentProvider: config.paymentProvider,
+      hasRealMoney,
+    }
+    return { settings, otherOrigins: otherServers }
+  })
+}
+
+/** True if the group does not answer: the login then says what is wrong. */
+async function mayHaveOperators(office: Office): Promise<boolean> {
+  const deadline = unlessOutage({ atUnixMs: Date.now() + READ_TIMEOUT_MS })
+  try {
+    const { operators } = await office.customers.listOperators({ context: {} }, { deadline })
+    return operators.length > 0
+  } catch (error) {
+    if (error instanceof AppError) return true
+    throw error
+  }
+}
+
+/** Null if this browser is on another machine, and cannot reach the servers. */
+function siteAt(config: OfficeConfig, [first]: readonly HostPort[], request: Request) {
+  const given = `http://${request.host}`
+  if (first === undefined || !URL.canParse(given)) return null
+  const reached = hostReached(config.listenAddress, request.host)
+  if (reached !== undefined) return originAt(config, { ...first, host: reached })
+  const host = new URL(given).hostname.replace(/^\[|\]$/g, '')
+  const listensEverywhere = first.host === '0.0.0.0' || first.host === '::'
+  if (listensEverywhere) return originAt(config, { host, port: first.port })
+  return isLoopback(first.host) && !isLoopback(host) ? null : originAt(config, first)
 }
