@@ -2,8 +2,9 @@
  * Serves the operations of a REST API (operation.ts). /openapi.json and /docs come from the same
  * declarations as the checks of requests, so they always match what the server does.
  */
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import type { Express } from 'express'
-import { serveDocs } from './docs.ts'
 import { beLenientAt } from './lenient.ts'
 import { type ApiTitle, documentOf } from './openapi.ts'
 import type { Operation, ReplyOf } from './operation.ts'
@@ -21,6 +22,33 @@ export type Api = {
   /** Serves /openapi.json and /docs. Call it after the last operation. */
   serveDocs(): void
 }
+
+const require = createRequire(import.meta.url)
+
+/** The page at /docs may run its script and call the API, but load nothing from other servers. */
+const contentSecurityPolicy = [
+  "default-src 'none'",
+  "script-src 'self'",
+  "connect-src 'self'",
+  "style-src 'unsafe-inline'",
+  "img-src 'self' data:",
+  "base-uri 'none'",
+  "form-action 'none'",
+  "frame-ancestors 'none'",
+].join('; ')
+
+const docsPage = `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>Agora API</title>
+<script type="module" src="/docs/rapidoc.js"></script>
+<rapi-doc spec-url="/openapi.json" render-style="read" theme="light" load-fonts="false"
+  regular-font="system-ui, sans-serif" show-header="false" show-method-in-nav-bar="as-colored-text"
+  schema-style="table" schema-description-expanded="true" allow-server-selection="false"
+  allow-spec-file-load="false"></rapi-doc>
+</html>
+`
 
 export function createApi(app: Express, info: ApiTitle): Api {
   const operations: Operation[] = []
@@ -44,4 +72,21 @@ export function createApi(app: Express, info: ApiTitle): Api {
       serveDocs(app)
     },
   }
+}
+
+/**
+ * Serves the documentation of an API at /docs: RapiDoc, which shows /openapi.json in the browser.
+ */
+function serveDocs(app: Express): void {
+  app.get('/docs', (_request, response) => {
+    response.setHeader('Content-Security-Policy', contentSecurityPolicy)
+    response.type('html').send(docsPage)
+  })
+  // Read once. All answers share it, however slowly clients read them.
+  let script: Buffer | undefined
+  app.get('/docs/rapidoc.js', (_request, response) => {
+    script ??= readFileSync(require.resolve('rapidoc'))
+    response.type('js').setHeader('Cache-Control', 'max-age=3600')
+    response.send(script)
+  })
 }

@@ -9,7 +9,6 @@ import type { Logger } from '../../observability/log.ts'
 import { Warnings } from '../../observability/warnings.ts'
 import { limitedAddress } from '../rate-limit.ts'
 import { ChunkLimit } from './chunks.ts'
-import { IdleConnections } from './idle.ts'
 
 export type ConnectionLimits = {
   /** Open connections in total. */
@@ -32,6 +31,40 @@ const REFUSE_MS = 5_000
 const FLOODS_MAX = 10_000
 /** Browsers open up to 6 connections to a server. An address that has no more keeps them. */
 const FEW = 6
+
+/** Connections that have had a request, and have none now. Closing them costs a client little. */
+class IdleConnections {
+  readonly #addressOf = new Map<Socket, string>()
+  /** Those that have been idle longest come first. */
+  readonly #byAddress = new Map<string, Set<Socket>>()
+
+  add(socket: Socket): void {
+    const address = limitedAddress(socket.remoteAddress ?? '')
+    this.#addressOf.set(socket, address)
+    this.#byAddress.set(address, (this.#byAddress.get(address) ?? new Set()).add(socket))
+  }
+
+  /** False if it was not idle. */
+  delete(socket: Socket): boolean {
+    const address = this.#addressOf.get(socket)
+    if (address === undefined) return false
+    const sockets = this.#byAddress.get(address)
+    sockets?.delete(socket)
+    if (sockets?.size === 0) this.#byAddress.delete(address)
+    return this.#addressOf.delete(socket)
+  }
+
+  closeAll(): void {
+    for (const socket of this.#addressOf.keys()) socket.destroy()
+  }
+
+  /** False if this address has none. */
+  closeOldestOf(address: string): boolean {
+    const [oldest] = this.#byAddress.get(address) ?? []
+    oldest?.destroy()
+    return oldest !== undefined && this.delete(oldest)
+  }
+}
 
 /** Closes a new connection at once if there are too many. */
 export class Connections {
