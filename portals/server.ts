@@ -4,9 +4,10 @@
  */
 import { setMaxListeners } from 'node:events'
 import process from 'node:process'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs, promisify } from 'node:util'
 import { logVerbosity, Server, ServerCredentials, setLogVerbosity } from '@grpc/grpc-js'
-import { AppError } from '../common/errors.ts'
+import { AppError, messageOf } from '../common/errors.ts'
 import { formatHostPort } from '../common/host-port.ts'
 import { createCustomersClient, createCustomersFeed } from '../db-customers/api.ts'
 import {
@@ -21,9 +22,10 @@ import { createHttpApp } from '../platform/http/app.ts'
 import { listenHttp } from '../platform/http/listen.ts'
 import { failedCheck } from '../platform/http/probes.ts'
 import { watchCertificates } from '../platform/observability/certificates.ts'
-import { createLogger } from '../platform/observability/log.ts'
+import { createLogger, type Logger } from '../platform/observability/log.ts'
 import { createMetrics } from '../platform/observability/metrics.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
+import { Warnings } from '../platform/observability/warnings.ts'
 import { addReflection } from '../platform/rpc/reflection.ts'
 import { reasonsKeyOf } from '../platform/secrets/cluster-secret.ts'
 import { collectGarbageWhenQuiet } from '../platform/idle-garbage.ts'
@@ -40,10 +42,14 @@ import { type Outlets, startOutlets } from './feed/outlets.ts'
 import { watchHandlers } from './feed/watch.ts'
 import { adminHandlers, orderHandlers } from './portals.ts'
 import * as protos from './protos.ts'
-import { recoverOrders } from './recovery.ts'
 
 /** How long a portal that stops waits for its calls. */
 const GRACE_MS = 8_000
+
+const recoverEveryMs = 2_000
+const recoveryTimeoutMs = 5_000
+
+const withDeadline = () => ({ deadline: { atUnixMs: Date.now() + recoveryTimeoutMs } })
 
 const config = loadConfigOrExit(portalsConfig)
 const { kind, name, address } = whichPortal()
@@ -164,5 +170,23 @@ async function readiness() {
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     return { ready: false, checks: { products: failedCheck(error) } }
+  }
+}
+
+/**
+ * Finishes the orders across products groups that a portal has left half done. All portals do. Runs
+ * until `signal` is aborted, and never rejects.
+ */
+async function recoverOrders(
+  orders: PortalOrders,
+  { logger, signal }: { readonly logger: Logger; readonly signal: AbortSignal },
+): Promise<void> {
+  const warnings = new Warnings(logger)
+  while (!signal.aborted) {
+    const errors = await orders.finishDue(withDeadline).catch((error: unknown) => [error])
+    for (const reason of errors.map(messageOf)) {
+      warnings.warn(reason, { reason }, 'cannot tell all products groups about an order')
+    }
+    await sleep(recoverEveryMs, undefined, { signal }).catch(() => undefined)
   }
 }

@@ -8,7 +8,7 @@ import { listenLocally } from '../../platform/testing/listen.ts'
 import { eventually, until } from '../../platform/until.ts'
 import { portalsConfig } from '../config.ts'
 import { startOutlets } from './outlets.ts'
-import { pauseMsAfter } from './webhook-request.ts'
+import { pauseMsAfter } from './webhook.ts'
 
 const secretOf = (name: string): string => Buffer.from(name.padEnd(32, '.')).toString('base64')
 const [one, two, three] = [secretOf('one'), `whsec_${secretOf('two')}`, secretOf('three')]
