@@ -1,15 +1,15 @@
 /** The REST operation for the feed of a seller's own items and sales, in pages or as a stream. */
-import type { Request } from 'express'
+import type { Request, Response } from 'express'
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import type { Page } from '../../db-products/api.ts'
+import { beginWaiting } from '../../platform/http/limits.ts'
 import { alreadySent } from '../../platform/http/operation.ts'
 import * as field from '../../roles/api/fields.ts'
 import { operationsOf } from '../../roles/operations/define.ts'
 import { pageBody } from '../../roles/server/wire.ts'
 import { changePage, eventStreamType } from '../api/change-bodies.ts'
 import { changeBody, sendEvents } from '../server/changes/event-stream.ts'
-import { Watchers } from '../server/changes/watchers.ts'
 import type { SellerServer } from '../server/options.ts'
 
 const define = operationsOf<SellerServer>('Changes')
@@ -39,6 +39,36 @@ const headers = z.object({
 })
 
 const checkTimeoutMs = 6_000
+
+const watchersMax = 1_000
+const perSellerMax = 20
+
+/** Bounds the requests that wait for changes. They cost little, so they do not count as work. */
+class Watchers {
+  readonly #bySeller = new Map<number, number>()
+  #count = 0
+
+  /** It counts until the response has ended. Throws RATE_LIMITED or OVERLOADED. */
+  add(sellerId: number, response: Response): void {
+    if ((this.#bySeller.get(sellerId) ?? 0) >= perSellerMax) {
+      const message = `You already wait for changes ${perSellerMax} times at this server`
+      throw new AppError('RATE_LIMITED', { message, details: { retryAfterMs: 2_000 } })
+    }
+    if (this.#count >= watchersMax) throw new AppError('OVERLOADED')
+    // The client may have left while its session was checked.
+    if (response.closed) return
+    this.#change(sellerId, 1)
+    response.once('close', () => this.#change(sellerId, -1))
+    beginWaiting(response)
+  }
+
+  #change(sellerId: number, by: number): void {
+    this.#count += by
+    const own = (this.#bySeller.get(sellerId) ?? 0) + by
+    if (own === 0) this.#bySeller.delete(sellerId)
+    else this.#bySeller.set(sellerId, own)
+  }
+}
 
 export const listChanges = define.perServer(({ feed, sessions }) => {
   const watchers = new Watchers()
