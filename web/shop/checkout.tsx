@@ -2,6 +2,7 @@
 import { LockKeyhole, ShoppingBag } from 'lucide-preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
+import table from 'virtual:address-table'
 import type { CartBody } from '../../buyer/api.ts'
 import type { Card } from '../../common/card.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
@@ -18,7 +19,7 @@ import { GuestCheckout } from './cart/guest-page.tsx'
 import { wantedAgain } from './cart/other-purchases.tsx'
 import { CartPage, isBlocked, Total, totalText, WithCart } from './cart/page.tsx'
 import { Sellers } from './cart/sellers.tsx'
-import { useCompletion } from './delivery/completion.ts'
+import { missingIn } from './delivery/address-rules.ts'
 import { DeliveryStep } from './delivery/step.tsx'
 import { type Delivering, useDelivery } from './delivery/use-delivery.ts'
 import { entries, keep } from './entries.ts'
@@ -183,4 +184,28 @@ const noAnswer = {
   hosted: 'The marketplace has not answered. You have paid nothing, and can try again.',
   pickup:
     'The marketplace has not answered, so we do not know yet whether you have ordered this. It is safe to try again: you cannot order it twice.',
+}
+
+/**
+ * Has the buyer complete a remembered address, which a program may have given without a postcode.
+ * While the cart's address lacks something, the form opens with it, and the payment waits.
+ */
+function useCompletion({ delivery }: CartBody, delivering: Delivering): Delivering {
+  /** The buyer has closed the form of this address, to choose another one. */
+  const [closedId, setClosedId] = useState<string>()
+  const { addressId, isAllCollected, written, write } = delivering
+  const { address, contact } = delivery ?? {}
+  // Whoever comes back to that address gets its form again.
+  useEffect(() => setClosedId(undefined), [addressId])
+  if (!address || isAllCollected || missingIn(address, table).length === 0) return delivering
+  const incomplete = { ...address, contact, replaces: addressId }
+  return {
+    ...delivering,
+    isFinal: false,
+    written: written ?? (closedId === addressId ? undefined : incomplete),
+    write(draft) {
+      setClosedId(addressId)
+      write(draft)
+    },
+  }
 }

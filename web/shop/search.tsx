@@ -1,21 +1,30 @@
 /** Search as one types. Categories and shops with such a name stand above the items. */
 import { Search, Store, X } from 'lucide-preact'
 import type { SearchQuery } from '../../buyer/api.ts'
+import type { ShopBody } from '../../roles/api/shops.ts'
 import { Button } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { keptForBack, type Loading, useLoad } from '../kit/loading.tsx'
-import { categoryName } from '../kit/market.ts'
+import { categories, categoryName } from '../kit/market.ts'
 import { isolated } from '../kit/words.ts'
-import { useCatalog } from './catalog.ts'
+import { buyer } from './buyer.ts'
+import { browse, useCatalog } from './catalog.ts'
 import { CategoryLinks, categoryPath } from './finding/category.tsx'
-import { BESIDE_RESULTS_MAX, type Everything, findEverything } from './finding/everything.ts'
 import { Filters } from './finding/filters.tsx'
+import { type Meaning, meaningOf } from './finding/meaning.ts'
 import { queryOf, useParams, useDebounced } from './finding/params.ts'
-import { NoResults, Results } from './finding/results.tsx'
+import { findItems, type Found, NoResults, Results } from './finding/results.tsx'
 import { Shelf, Tiles } from './items.tsx'
+import { listingKey } from './listings.ts'
 import { Holiday, Seller, sellerName, useSeller } from './seller.tsx'
 import { ShopCards } from './shops/card.tsx'
 import { shopPath } from './shops/shops.ts'
+
+/** Of the category or shop that the words name, if the items that they find are shown, too. */
+const BESIDE_RESULTS_MAX = 12
+const SHOPS_MAX = 6
+/** Shops are in the customers group. If that is slow, the items must not wait for long. */
+const SHOPS_PATIENCE_MS = 500
 
 /** With the link to the directory, for which a phone has no room among the other links. */
 export function SearchBox() {
@@ -124,4 +133,59 @@ function Items({ found, query }: ItemsProps) {
       {isFirst && hasResults && <Shelf title="Other results">{results}</Shelf>}
     </>
   )
+}
+
+type Everything = {
+  readonly items: Found
+  readonly shops: readonly ShopBody[]
+  readonly categories: readonly number[]
+  /** The category or shop that the words name, with its items. */
+  readonly meant?: NonNullable<Meaning['meant']> & { readonly items: Found }
+  /** The shops were slow. This gives the whole answer, once they are there. */
+  readonly later?: Promise<Everything>
+}
+
+/**
+ * One search for items, shops and categories. They arrive together, so that the page stays still.
+ */
+async function findEverything(query: SearchQuery): Promise<Everything> {
+  const [keyword] = query.keywords ?? []
+  if (keyword === undefined || query.seller !== undefined)
+    return { items: await findItems(query), shops: [], categories: [] }
+  const finding = browse((options) => buyer.shops({ keyword, limit: SHOPS_MAX }, options)).then(
+    (page) => page.items,
+    () => [],
+  )
+  const items = await findItems(query)
+  const withShops = async (shops: readonly ShopBody[]): Promise<Everything> => {
+    const { categories: fitting, meant } = meaningOf(keyword, {
+      categories: categories
+        .filter((category) => category === (query.category ?? category))
+        .map((category) => ({ name: categoryName(category), filter: { category } })),
+      shops: shops.map(({ name, sellerId }) => ({ name, filter: { seller: sellerId } })),
+      items: items.items,
+    })
+    const numbers = fitting.flatMap(({ filter }) => ('category' in filter ? filter.category : []))
+    const own =
+      meant &&
+      (await findItems({ ...query, keywords: undefined, ...meant.filter }).catch(() => undefined))
+    const named = { shops, categories: numbers }
+    if (meant === undefined || own === undefined) return { ...named, items }
+    return meant.isFirst
+      ? {
+          ...named,
+          meant: { ...meant, items: own },
+          items: without(items, own.items.slice(0, BESIDE_RESULTS_MAX)),
+        }
+      : { ...named, items, meant: { ...meant, items: without(own, items.items) } }
+  }
+  const patience = new Promise<void>((resolve) => setTimeout(resolve, SHOPS_PATIENCE_MS))
+  const shops = await Promise.race([finding, patience])
+  if (shops) return await withShops(shops)
+  return { ...(await withShops([])), later: finding.then(withShops) }
+}
+
+function without(found: Found, shownAbove: Found['items']): Found {
+  const keys = new Set(shownAbove.map(listingKey))
+  return { ...found, items: found.items.filter((item) => !keys.has(listingKey(item))) }
 }

@@ -4,16 +4,24 @@ import { type DecimalMark, SeveralSheets } from '../../../seller/import/read/cat
 import { Button, Notice, Select } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
+import { settings } from '../../kit/market.ts'
 import { problemText } from '../../kit/words.ts'
 import { type Answers, mapOf, noAnswers, type OnColumn, withColumn } from './answers/answers.ts'
 import { Columns } from './answers/columns.tsx'
-import { EarlierNotice, earlierAnswers, saveAnswers } from './answers/earlier.tsx'
 import { missingText, WaysToUpdate } from './answers/missing.tsx'
+import { type Earlier, type FileHeader, keep, recall } from './answers/saved.ts'
 import { type CheckedFile, checkFile } from './check-file.ts'
 import { Preview } from './preview.tsx'
 import type { Ended } from './result.tsx'
 import { Option, Step } from './summary.tsx'
+import { keptForSeller } from './this-seller.ts'
 import { loadShop } from './use-plan.ts'
+
+/** A seller's answers stay in this browser, for the next file like this one. */
+const kept = keptForSeller<unknown>('import answers')
+
+const earlierAnswers = (file: FileHeader): Earlier | undefined =>
+  recall(kept.ofThisSeller().read(), file, settings.categoryNames)
 
 type Props = { readonly file: File; readonly onDone: (ended: Ended) => void }
 
@@ -178,5 +186,23 @@ function MarkChoice({ value, onChange }: MarkProps) {
         onChange={(text) => onChange(text === '.' || text === ',' ? text : undefined)}
       />
     </div>
+  )
+}
+
+/** Undefined forgets them. */
+function saveAnswers(file: FileHeader, answers: Answers | undefined): void {
+  const store = kept.ofThisSeller()
+  store.write(keep(store.read(), file, answers, settings.categoryNames))
+}
+
+type NoticeProps = { readonly earlier: Earlier; readonly onForget: () => void }
+
+/** Says that a file is read with earlier answers. */
+function EarlierNotice({ earlier: { fileName }, onForget }: NoticeProps) {
+  return (
+    <Notice tone="plain" action={<Button onClick={onForget}>Forget these answers</Button>}>
+      Your answers for <bdi>{fileName}</bdi> are filled in, because this file has the same columns.
+      You can change them below.
+    </Notice>
   )
 }

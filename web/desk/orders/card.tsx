@@ -1,27 +1,29 @@
 /** An order with all that a seller needs to pack it, and the buttons that decide about it. */
 import { Check, Printer, Truck } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
+import { orderLimits } from '../../../common/orders/orders.ts'
 import {
   awaitsSeller,
   awaitsTill,
   neverCame,
-  subjectOf,
   shippable,
+  subjectOf,
   toPack,
   waitingReturns,
 } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { mayRefuse } from '../../../roles/api/withdrawal.ts'
 import { canBeReadied, isEnding } from '../../../roles/api/pickups.ts'
-import { Badge, Button, Notice } from '../../kit/components.tsx'
+import { Badge, Button, Field, Form, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { OrderBadges, unitsText } from '../../kit/orders.tsx'
 import { RefundNotices } from '../../kit/refunds/notices.tsx'
 import { returnMoneyText } from '../../kit/refunds/words.ts'
 import { timeText } from '../../kit/words.ts'
+import { seller } from '../seller.ts'
 import { CancelDialog } from './cancel.tsx'
 import { ReadyDialog, TrackingDialog } from './corrections.tsx'
-import { DeclineDialog } from './decline.tsx'
+import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
 import { Destination, Lines, CarrierNotes, Words } from './facts.tsx'
 import { EndDialog, PickupWait } from './pickups.tsx'
 import { OrderRefundDialog, RepeatDialog } from './refund.tsx'
@@ -207,5 +209,40 @@ function Requests({ order, onTask }: Props) {
         </Notice>
       ))}
     </>
+  )
+}
+
+/** The dialog in which a seller declines a buyer's request to cancel a pickup that is ready. */
+function DeclineDialog(props: DecisionProps) {
+  const decision = useDecision(props)
+  const { order, isBusy, isFixed } = decision
+  const decline = (text: (name: string) => string) =>
+    decision.send(
+      (options) => seller.declineCancellation(order.id, { reason: text('reason') }, options),
+      `Order ${order.id} stays ready for pickup.`,
+    )
+  const title = `Decline to cancel order ${order.id}?`
+  return (
+    <DecisionDialog title={title} decision={decision} isPossible={awaitsSeller(order)}>
+      <Form onSubmit={decline}>
+        <p>
+          The buyer gets no refund, and is told that{' '}
+          {unitsText(order, order.cancellation?.lines ?? [])} can still be collected.
+        </p>
+        <Field
+          label="Reason"
+          name="reason"
+          dir="auto"
+          autofocus
+          maxLength={orderLimits.reason}
+          readOnly={isFixed}
+          hint="Optional. The buyer sees it."
+        />
+        <DecisionProblem decision={decision} />
+        <Button type="submit" look="primary" isBusy={isBusy}>
+          Decline request
+        </Button>
+      </Form>
+    </DecisionDialog>
   )
 }

@@ -9,8 +9,7 @@ import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { Empty, Notice } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { isPickupOnly } from '../../kit/payment-mode.tsx'
-import { AskTrader } from '../ask-trader.tsx'
-import { updates, seller, session } from '../seller.ts'
+import { seller, session, updates } from '../seller.ts'
 import { isHeldBack, SetupLine, setupText } from '../setup.tsx'
 
 async function progress() {
@@ -143,5 +142,21 @@ function Step({ isDone, title, children }: StepProps) {
       </h3>
       {children}
     </li>
+  )
+}
+
+/**
+ * Asks a seller whose legal details do not say yet whether it is a trader. A seller without legal
+ * details is asked for those, and their form has the question.
+ */
+function AskTrader() {
+  const details = useLoad('', () => session.call(() => seller.legalDetails())).value
+  if (!details || details.isTrader !== undefined) return null
+  return (
+    <section class="setup-line" aria-label="Trader or private seller">
+      <Notice tone="warning" action={<a href="/balance/details">Answer</a>}>
+        Do you sell as a trader, or privately? Buyers must be told.
+      </Notice>
+    </section>
   )
 }

@@ -1,8 +1,10 @@
 /** The page of a seller or a buyer: who it is, what it has traded, and what was done to it. */
 import type { AccountRole } from '../../../common/office/standing.ts'
 import type { AccountDetailBody, ManagedAccountBody } from '../../../office/api/bodies.ts'
+import type { WholeShopBody } from '../../../roles/api/shops.ts'
 import { Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
+import { useWithheld } from '../../kit/withheld.ts'
 import { capitalized, isolated, timeText } from '../../kit/words.ts'
 import { itemRow } from '../items/list.tsx'
 import { call } from '../office.ts'
@@ -22,9 +24,15 @@ import {
   Suspend,
 } from './actions.tsx'
 import { SellerMoney } from './money.tsx'
-import { ShopCard } from './shop.tsx'
 
 const refreshEveryMs = 3_000
+
+const linesOf = (text: string | undefined) =>
+  text?.split('\n').map((line, place) => (
+    <div key={place} dir="auto">
+      {line}
+    </div>
+  ))
 
 const pageOf = (role: AccountRole) =>
   function AccountPage({ id }: { readonly id: string }) {
@@ -157,5 +165,36 @@ function Standing({ account }: { readonly account: ManagedAccountBody }) {
         </Notice>
       )}
     </>
+  )
+}
+
+/** What a seller has published about the shop, also while the public cannot see it. */
+function ShopCard({ shop }: { readonly shop: WholeShopBody }) {
+  const { logo, text, place, hours, email, phone, dispatchDays, returnPolicy, formerNames } = shop
+  const renames = formerNames.toReversed().map(({ name, until }, at) => (
+    <div key={at}>
+      <bdi>{name}</bdi> <small class="muted">until {timeText(until)}</small>
+    </div>
+  ))
+  const logoUrl = useWithheld(logo)
+  const facts = {
+    Logo: logoUrl && <img class="logo" src={logoUrl} alt="The shop’s logo" />,
+    About: linesOf(text),
+    Location: linesOf(place),
+    'Opening hours': linesOf(hours),
+    'Public email': email,
+    'Public phone': phone,
+    'Days to dispatch': dispatchDays?.toString(),
+    'Return policy': linesOf(returnPolicy),
+    'Former names': renames.length > 0 && renames,
+  }
+  return (
+    <Card title="Shop page">
+      {Object.values(facts).some(Boolean) ? (
+        <Facts of={facts} />
+      ) : (
+        <p class="muted">The seller has published nothing but the name.</p>
+      )}
+    </Card>
   )
 }

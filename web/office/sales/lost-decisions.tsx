@@ -2,16 +2,18 @@
 import { Check as Tick, HandCoins, Plus, Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { HOUSE_SELLER } from '../../../common/ids.ts'
+import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
 import type { LostDecisionBody, LostPaymentBody } from '../../../office/api/money/lost-payments.ts'
-import { Button, Check } from '../../kit/components.tsx'
+import type { PageBody } from '../../../roles/api/bodies.ts'
+import { Button, Check, Select } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { MoneyField, moneyFrom } from '../../kit/money-field.tsx'
 import { capitalized } from '../../kit/words.ts'
-import { call } from '../office.ts'
-import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
+import { call, office } from '../office.ts'
+import { ActionDialog, type Closing, Opener, Problem } from '../parts/action.tsx'
 import { Sums } from '../parts/layout.tsx'
 import { uniqueNameOf } from '../parts/links.tsx'
-import { SellerPicker } from './seller-picker.tsx'
+import { useView } from '../views.ts'
 
 type Props = { readonly lost: LostPaymentBody }
 
@@ -183,5 +185,39 @@ export function WriteOff({ lost: { id, amount } }: Props) {
         </ActionDialog>
       )}
     </Opener>
+  )
+}
+
+async function allSellers(): Promise<ManagedAccountBody[]> {
+  let page: PageBody<ManagedAccountBody> = await call('GET /v1/accounts', {
+    role: 'seller',
+    limit: 100,
+  })
+  const all = [...page.items]
+  while (page.next !== null) {
+    page = await office.nextPage<ManagedAccountBody>(page.next)
+    all.push(...page.items)
+  }
+  return all.filter(({ deletion }) => deletion === null || deletion === 'waiting')
+}
+
+/**
+ * A list of all sellers to choose from, with the marketplace itself. `value`: the seller's id, or
+ * empty.
+ */
+function SellerPicker(props: {
+  readonly value: string
+  readonly onChange: (value: string) => void
+}) {
+  const { value: sellers = [], error } = useView('', allSellers)
+  const named = sellers
+    .map((seller) => [String(seller.id), uniqueNameOf(seller)] as const)
+    .sort(([, a], [, b]) => a.localeCompare(b))
+  const options = [['', 'Choose…'], ...named, [String(HOUSE_SELLER), 'The marketplace']] as const
+  return (
+    <>
+      <Select label="Seller" options={options} {...props} />
+      <Problem error={error} />
+    </>
   )
 }

@@ -5,18 +5,17 @@ import { useEffect } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { CartBody } from '../../../buyer/api.ts'
 import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
-import { Empty, Notice } from '../../kit/components.tsx'
+import { Button, Empty, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { counted } from '../../kit/words.ts'
+import { counted, isolated, listed } from '../../kit/words.ts'
 import { isClosed, WhileClosed } from '../banner.tsx'
-import { cart, loadCart, session, unitsInCart } from '../buyer.ts'
+import { cart, dismissNotes, loadCart, notJoined, session, unitsInCart } from '../buyer.ts'
 import { isUnanswered } from '../buying.ts'
 import { isDeliverable, preselectDelivery } from '../delivery/choice.ts'
 import { BoughtTogether } from '../items.tsx'
 import { GuestCart } from './guest-page.tsx'
-import { NotJoined } from './not-joined.tsx'
 import { OtherPurchases, wouldBuyTwice } from './other-purchases.tsx'
 import { goodsOf, postageOf, Sellers } from './sellers.tsx'
 
@@ -161,5 +160,28 @@ export function Total({ seen }: Props) {
       <small class="muted">Prices include any tax.</small>
       {!isDeliverable(seen) && <small class="muted">Shipping is calculated at checkout.</small>}
     </div>
+  )
+}
+
+/** Tells a buyer which items from before the login are not in the cart, and why. */
+function NotJoined() {
+  const { notes = [], waiting = [] } = notJoined.value ?? {}
+  return (
+    <>
+      {notes.length > 0 && (
+        <Notice tone="warning" action={<Button onClick={dismissNotes}>OK</Button>}>
+          <strong>Not everything could be added to your cart.</strong>
+          {[...new Set(notes)].map((note) => (
+            <p key={note}>{note}</p>
+          ))}
+        </Notice>
+      )}
+      {waiting.length > 0 && (
+        <Notice tone="plain">
+          {listed(waiting.map(({ name }) => isolated(name)))} will be added to your cart as soon as
+          that is possible.
+        </Notice>
+      )}
+    </>
   )
 }

@@ -1,4 +1,5 @@
 /** The page of one item, or of a listing with its variants. */
+import { useRef, useState } from 'preact/hooks'
 import { unitPriceText } from '../../../common/content.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
@@ -6,7 +7,7 @@ import { Badge, Notice } from '../../kit/components.tsx'
 import { Heading, NotFound, useTitle } from '../../kit/frame.tsx'
 import { Loaded } from '../../kit/loading.tsx'
 import { categoryName, moneyText } from '../../kit/market.ts'
-import { Votes } from '../../kit/picture.tsx'
+import { Picture, Votes } from '../../kit/picture.tsx'
 import { hasCode, labelOf } from '../../kit/words.ts'
 import { buyer } from '../buyer.ts'
 import { browse, findItem, rememberItem, useCatalog } from '../catalog.ts'
@@ -19,7 +20,6 @@ import { shopPath, useShop } from '../shops/shops.ts'
 import { RightOfWithdrawal, Trader } from '../shops/trader.tsx'
 import { AddToCart, ChooseFirst } from './add-to-cart.tsx'
 import { chosenVariant, variantsWith } from './choice.ts'
-import { Gallery } from './gallery.tsx'
 import { Picker, usePicking } from './picker.tsx'
 import { Report } from './report.tsx'
 
@@ -192,5 +192,57 @@ function Similar({ item }: Props) {
     <Shelf title="More like this">
       <Tiles items={others.slice(0, 6)} />
     </Shelf>
+  )
+}
+
+/** The pictures of an item: one large, which a finger can swipe, and all of them small below it. */
+function Gallery({ item, name }: { readonly item: ItemBody; readonly name: string }) {
+  const { pictures = [] } = item
+  const slides = useRef<HTMLDivElement>(null)
+  const [shown, setShown] = useState(0)
+  if (pictures.length < 2) {
+    return (
+      <div class="gallery">
+        <Picture item={item} look="large" alt={name} isEager />
+      </div>
+    )
+  }
+  const show = (place: number): void =>
+    slides.current?.scrollTo({ left: place * slides.current.clientWidth })
+  return (
+    <div class="gallery">
+      <div
+        ref={slides}
+        class="slides"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys scroll it
+        tabIndex={0}
+        onScroll={({ currentTarget: { scrollLeft, clientWidth } }) =>
+          setShown(Math.round(scrollLeft / clientWidth))
+        }
+      >
+        {pictures.map((picture, place) => (
+          <Picture
+            key={picture}
+            item={{ ...item, picture }}
+            look="large"
+            alt={`${name} (${place + 1})`}
+            isEager
+          />
+        ))}
+      </div>
+      <div class="thumbnails">
+        {pictures.map((picture, place) => (
+          <button
+            key={picture}
+            type="button"
+            aria-label={`Show picture ${place + 1} of ${pictures.length}`}
+            aria-pressed={place === shown}
+            onClick={() => show(place)}
+          >
+            <Picture item={{ ...item, picture }} />
+          </button>
+        ))}
+      </div>
+    </div>
   )
 }

@@ -1,16 +1,21 @@
-/** The page of one shop: who it is, its items, and its terms. */
+/**
+ * The page of one shop, with who it is, its items and its terms, and the directory of all shops.
+ */
 import { Mail, PackageOpen, Store } from 'lucide-preact'
 import type { SellerRatingBody } from '../../../buyer/api/bodies.ts'
+import type { PageBody } from '../../../roles/api/bodies.ts'
 import type { ShopBody } from '../../../roles/api/shops.ts'
 import { Empty, Field } from '../../kit/components.tsx'
 import { Heading, useTitle } from '../../kit/frame.tsx'
-import { Loaded } from '../../kit/loading.tsx'
+import { keptForBack, Loaded, Paged } from '../../kit/loading.tsx'
 import { hasCode } from '../../kit/words.ts'
+import { buyer } from '../buyer.ts'
+import { browse, useCatalog } from '../catalog.ts'
 import { SortBy } from '../finding/filters.tsx'
-import { queryOf, useParams } from '../finding/params.ts'
-import { NoResults, Results, useResults } from '../finding/results.tsx'
+import { queryOf, useDebounced, useParams } from '../finding/params.ts'
+import { nextPage, NoResults, Results, useResults } from '../finding/results.tsx'
 import { Holiday, ratingText, useSeller } from '../seller.tsx'
-import { Logo } from './card.tsx'
+import { Logo, ShopCards } from './card.tsx'
 import { Contact, mailLink, Policies } from './facts.tsx'
 import { useShop } from './shops.ts'
 import { RightOfWithdrawal, Trader } from './trader.tsx'
@@ -131,6 +136,51 @@ function NoSuchShop() {
           Browse all shops
         </a>
       </Empty>
+    </>
+  )
+}
+
+/** A page may be empty although another one follows. */
+async function withShops(page: PageBody<ShopBody>): Promise<PageBody<ShopBody>> {
+  if (page.items.length > 0 || page.next === null) return page
+  return await withShops(await nextPage<ShopBody>(page.next))
+}
+
+/** All shops by name, and a search among them. */
+export function DirectoryPage() {
+  const [{ q = '' }, change] = useParams('/shops')
+  const keyword = useDebounced(q.trim())
+  const found = useCatalog(keyword, () =>
+    browse((options) => buyer.shops({ ...(keyword && { keyword }), limit: 48 }, options)).then(
+      withShops,
+    ),
+  )
+  return (
+    <>
+      <Heading title="Shops" />
+      <div class="shop-finder">
+        <Field
+          label="Find a shop by name"
+          dir="auto"
+          maxLength={200}
+          value={q}
+          onInput={(event) => change({ q: event.currentTarget.value })}
+        />
+      </div>
+      <Paged
+        from={keptForBack(`directory ${keyword}`, found)}
+        nextPage={(next) => nextPage<ShopBody>(next).then(withShops)}
+      >
+        {(shops) =>
+          shops.length > 0 ? (
+            <ShopCards shops={shops} />
+          ) : (
+            <Empty icon={Store} title={keyword ? 'No shop has this name' : 'No shops yet'}>
+              {keyword && <a href="/shops">Show all shops</a>}
+            </Empty>
+          )
+        }
+      </Paged>
     </>
   )
 }
