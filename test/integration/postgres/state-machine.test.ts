@@ -4,6 +4,7 @@ import type { Client } from 'pg'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { rowWeight } from '../../../platform/postgres/tables/row-bytes.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
+import { versionOf } from '../../../replication/state-machine/versions.ts'
 import type { AppliedResult, Command } from '../../../replication/state-machine/application.ts'
 import {
   clockCommand,
@@ -132,8 +133,8 @@ describe('apply', () => {
   })
 
   it.each([
-    [17, ['done', 'refused']],
-    [18, ['refused']],
+    [versionOf['0.3.0'], ['done', 'refused']],
+    [versionOf['0.4.0'], ['refused']],
   ])('a group of version %i stores %j of idempotent requests', async (version, stored) => {
     const one = await Machine.create()
     const { request, body } = clock(0, start)
@@ -151,7 +152,7 @@ describe('apply', () => {
     expect(ids).toEqual(stored.map((request_id) => ({ request_id })))
     const later = await one.apply(...commands)
     expect(later.map(({ outcome }) => outcome)).toEqual(first.map(({ outcome }) => outcome))
-    expect(later.map(({ replayed }) => replayed)).toEqual([version < 18, true])
+    expect(later.map(({ replayed }) => replayed)).toEqual([stored.includes('done'), true])
     await one.end()
   })
 
@@ -450,8 +451,8 @@ describe('group time', () => {
   })
 
   it.each([
-    [14, [0, 0]],
-    [15, [1, 0]],
+    [versionOf['0.3.0'], [0, 0]],
+    [versionOf['0.4.0'], [1, 0]],
   ])(
     'a group of version %i has %j of 20,001 expired results left at its next steps',
     async (version, left) => {
