@@ -31,9 +31,7 @@ import { namedUnits, unitsOf, unitsOperand } from '../../roles/cli/orders/units.
 import { figure, moneyColumn, printResult, say, shownTime } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { SellerClient } from '../api.ts'
-import { addOrderFile } from './order-file.ts'
-import { addRefund, addRetry, type Refunder } from './order-refunds.ts'
-import { addPickupCommands } from './pickups.ts'
+import { addRetry, type Refunder } from './order-refunds.ts'
 import { addReturnAnswers } from './return-answers.ts'
 
 export type Shipper = Refunder &
@@ -41,17 +39,6 @@ export type Shipper = Refunder &
     /** The sender, for a packing slip. */
     me(): Promise<{ readonly name: string }>
   }
-
-/** The operator has no pickups, and refunds with `./agora refund`. */
-export function addSellersOrders(program: Command, run: WithOrders<SellerClient>): void {
-  const orders = addOrdersCommand(program, run, [
-    "orders refund 12 --amount 3 --reason 'For the wait.'",
-    "orders refund 12 --amount 2-1=3 --reason 'For the scratch.'",
-  ])
-  addRefund(orders, run)
-  addPickupCommands(orders, run)
-  addOrderFile(orders, run)
-}
 
 export function addOrdersCommand(
   program: Command,
